@@ -121,6 +121,7 @@ class Submission:
         description: Lines on how a single file of plain rows was read.
         files: Those of a folder, also if they have no rows.
         unreadable: The error of each file that was set aside.
+        stamp: The state of its files before they were read, or "" if no command follows them.
     """
 
     path: Path
@@ -132,6 +133,7 @@ class Submission:
     is_folder: bool = False
     files: tuple[str, ...] = ()
     unreadable: tuple[str, ...] = ()
+    stamp: str = ""
 
 
 @dataclass(frozen=True)

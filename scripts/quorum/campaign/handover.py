@@ -8,6 +8,7 @@ from __future__ import annotations
 import contextlib
 import json
 import re
+import shutil
 from pathlib import Path
 from typing import NamedTuple
 
@@ -16,10 +17,10 @@ import pandas as pd
 from quorum.campaign import contribution_table
 from quorum.campaign.entries import Campaign, Entry, Submission
 from quorum.storage import files
+from quorum.storage.copy_register import CAMPAIGNS
 from quorum.storage.plain import escaped
 from quorum.world.task.definition import hash_json
 
-FOLDER = Path(".quorum", "campaigns")
 _ORIGINS = "origins.json"
 
 
@@ -36,7 +37,7 @@ def store(campaign: Campaign, name: str, home: Path, scratch: Path | None = None
     scratch: a temporary folder that gets the missing tables instead, for a dry run.
     """
     table = campaign.tabulate()
-    folder = FOLDER / campaign.identity
+    folder = CAMPAIGNS / campaign.identity
     stem = re.sub(r"[{}<>/\\]", "_", escaped(name))[:60] or "unnamed"
     named = folder / hash_json(table["contributor"].tolist())[:16] / f"{stem}.parquet"
     tables = Tables(
@@ -44,6 +45,10 @@ def store(campaign: Campaign, name: str, home: Path, scratch: Path | None = None
         _write_once(table, named, home, scratch),
     )
     if not scratch:
+        for earlier in set((home / folder).glob("*/")) - {
+            home / named.parent
+        }:  # A contributor's name may be withdrawn.
+            shutil.rmtree(earlier, ignore_errors=True)
         places = [(entry.file, entry.row) for entry in campaign.kept]
         origins = {"path": str(campaign.submission.path), "places": places}
         files.write_text(home / named.with_name(_ORIGINS), json.dumps(origins))

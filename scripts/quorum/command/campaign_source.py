@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -13,6 +14,7 @@ from quorum.command import checking
 from quorum.command.arguments import Arguments
 from quorum.measures.quality import copies
 from quorum.planner.kit import acceptance, combining, kit_state, measured
+from quorum.storage import copy_register
 from quorum.workflow import named_files
 from quorum.workflow.chain import stored_kit
 from quorum.world.task.definition import Task
@@ -28,7 +30,8 @@ def read(
     if not path.is_dir() and (fault := named_files.unreadable(path)):
         raise ValueError(f"{fault}; pass a file of chats or sentences")
     configured = checking.read_config(arguments, is_quiet=True)["collective"]["pool_columns"]
-    submission = combining.read(path, {**configured, **columns}, max_chats, is_lenient)
+    stamp = copy_register.stamp(path)
+    submission = replace(combining.read(path, {**configured, **columns}, max_chats, is_lenient), stamp=stamp)
     if submission.is_folder and not submission.entries and not is_lenient:
         causes = "".join(f"{warning}. " for warning in submission.warnings)
         raise ValueError(f"{causes}{path}: has no files with sentences; put the members' filled-in spreadsheets there")

@@ -15,7 +15,8 @@ from quorum.campaign.limits import MIN_ROWS
 from quorum.campaign.review import templates, tokenizer_files
 from quorum.command import checking, errors, remarks
 from quorum.command.arguments import DRY_RUN, Arguments
-from quorum.planner.kit import combined_files, returned
+from quorum.planner.kit import combined_files, returned, withdrawal
+from quorum.storage.copy_register import CAMPAIGNS
 from quorum.world.task.definition import Task
 
 _UNCHECKED = "the model's tokenizer is not available, so the campaign's chats are not checked against its template"
@@ -63,6 +64,8 @@ def hand_over(campaign: Campaign, name: str, arguments: Arguments) -> None:
         atexit.register(scratch.cleanup)
         rows, named = map(str, handover.store(campaign, name, arguments.folder, Path(scratch.name)))
     else:
+        home = arguments.folder
+        withdrawal.remember([home / CAMPAIGNS / campaign.identity], submission, campaign.kept, home)
         rows, named = map(str, handover.store(campaign, name, arguments.folder))
         combined_files.write(submission, campaign.kept, arguments.folder)
     arguments.set_key("stereotypes", {"accepted_file": rows})

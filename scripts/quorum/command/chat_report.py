@@ -13,7 +13,7 @@ import pandas as pd
 from quorum.campaign.entries import FIX, Cause, Entry
 from quorum.campaign.limits import REVIEW, REWORD
 from quorum.inputs.readers.foreign import shown
-from quorum.planner.kit import combined_files, group_page, next_cast, next_command
+from quorum.planner.kit import combined_files, group_page, next_cast, next_command, withdrawal
 from quorum.planner.kit.standing import Standing
 from quorum.storage import files, tables
 from quorum.storage.schemas.check_pool import CHECK_POOL, CHECKED_CHATS, FLAGGED_IN_FILES, FLAGGED_SENTENCES
@@ -35,6 +35,7 @@ def write(standing: Standing, home: Path, rejections: Mapping[str, Sequence[Entr
     filtered = [replace(entry, reasons=(f"rejected by {', '.join(names)}",)) for entry, names in filters.items()]
     # All files are of one check, also if the monitor writes at the same time.
     with files.locked(folder):
+        withdrawal.remember([folder], campaign.submission, campaign.entries, home)
         combined_files.write(campaign.submission, campaign.kept, home)
         _write_tables(standing, filters, folder)
         group_page.write(standing, notes, filtered, folder)

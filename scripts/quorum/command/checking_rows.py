@@ -110,11 +110,13 @@ def check(
 
 def _check_chats(submission: Submission, arguments: Arguments, export: Request | None) -> None:
     from quorum.command import chat_filtering, chat_report, group
+    from quorum.planner.kit import withdrawal
 
     filters = checking.read_config(arguments)["stereotypes"]["filters"]
     standing = group.assess(submission, arguments)
     rejections = chat_filtering.find_rejected(standing, filters, arguments) if filters else {}
     lines = chat_report.write(standing, arguments.folder, rejections)
     if export:
+        withdrawal.remember([export.folder], submission, standing.kept, arguments.folder, is_export=True)
         lines = [wrap(escaped(group.write_export(standing, export), but="\n"), 80), *chat_report.list_flagged(standing)]
     print("\n".join(lines))

@@ -32,6 +32,7 @@ from quorum.command import (
     score_commands,
     scoring,
     viewing,
+    withdrawing,
 )
 from quorum.command.arguments import DRY_RUN, OWN, Arguments, HeaderRow, Sheet, parse, select_given
 from quorum.command.asking import ask
@@ -91,11 +92,12 @@ def _print_version(is_asked: bool) -> None:
 
 @app.callback()
 def _options(
+    context: typer.Context,
     version: Annotated[
         bool, typer.Option("--version", callback=_print_version, is_eager=True, help="Show the version and exit.")
     ] = False,
 ) -> None:
-    pass
+    context.call_on_close(withdrawing.sweep)
 
 
 def is_quick(folder: Path = Path()) -> bool:
@@ -305,6 +307,7 @@ def score(
 
 app.command("compose", context_settings=HANDED_ON, epilog=USUAL_OPTIONS)(write_campaign)
 app.command()(ask)
+app.command()(withdrawing.withdraw)
 app.command(context_settings=HANDED_ON)(verify)
 app.command("check-decisions", context_settings=HANDED_ON, epilog=USUAL_OPTIONS)(check_advice)
 app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)(check_stereotype)
@@ -397,7 +400,11 @@ def monitor(context: typer.Context) -> None:
         raise runner.run_target("monitor", arguments, "--cores", "1")
     from quorum.command import group
 
-    monitoring.watch(config["monitor"], lambda folder: group.follow(folder, arguments))
+    def follow(folder: Path) -> None:
+        group.follow(folder, arguments)
+        withdrawing.sweep()
+
+    monitoring.watch(config["monitor"], follow)
 
 
 app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)(compare)

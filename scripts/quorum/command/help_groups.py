@@ -9,7 +9,7 @@ from typer.core import TyperGroup
 GROUPS = {
     "Start": ("quick", "view"),
     "Score a campaign": ("compose", "score", "ask", "verify", "new"),
-    "Organise a campaign": ("plan", "kit", "check", "monitor", "scan"),
+    "Organise a campaign": ("plan", "kit", "check", "monitor", "withdraw", "scan"),
     "Audit a chatbot": ("check-decisions", "check-stereotype"),
     "Test a data filter": ("export-texts", "test-pipeline"),
     "Run the papers' studies": ("run", "list", "compare"),

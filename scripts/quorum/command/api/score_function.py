@@ -14,7 +14,7 @@ import pandas as pd
 
 from quorum.campaign import campaign_reader, row_format
 from quorum.campaign.entries import Submission
-from quorum.command import errors, runner, scoring
+from quorum.command import errors, runner, scoring, withdrawing
 from quorum.command.arguments import parse
 from quorum.statistics.score import quality_ratio, result_files, results, story_estimates
 from quorum.storage import tables
@@ -77,6 +77,7 @@ def score(
         target, result = scoring.configure(arguments, source, {}, seeds, model, development, tokens, task, CONFIRMING)
         arguments.targets.append(target)
         report, said = runner.capture(arguments)
+        withdrawing.sweep(Path(folder))
     for warning in said:
         warnings.warn(warning, stacklevel=2)
     entry = result_files.read(Path(folder, result))

@@ -8,6 +8,7 @@ from pathlib import Path
 
 from quorum.campaign import accepting, row_format
 from quorum.campaign.entries import Entry, Submission
+from quorum.planner.kit import withdrawal
 from quorum.storage import files
 
 COMBINED, KEPT = Path("results", "combined.jsonl"), Path("results", "kept.jsonl")
@@ -16,6 +17,7 @@ COMBINED, KEPT = Path("results", "combined.jsonl"), Path("results", "kept.jsonl"
 def write(submission: Submission, kept: Iterable[Entry], home: Path) -> None:
     """Write both files into a working folder, unless a single file was read. Neither is masked."""
     if submission.is_folder:
+        withdrawal.remember([home / COMBINED, home / KEPT], submission, submission.entries, home)
         _write_rows(submission.entries, home / COMBINED)
         _write_rows(kept, home / KEPT)
 

@@ -21,6 +21,7 @@ ORIGIN = "QUORUM_RUN_ORIGIN"
 COMMAND = "QUORUM_COMMAND_PROCESS"
 """The number of the `quorum` process that started this Snakemake."""
 SECONDS = 0.5
+FILE = "at_work"
 
 
 def hold(records: str | Path) -> None:
@@ -33,7 +34,7 @@ def hold(records: str | Path) -> None:
     logging.raiseExceptions = False
     try:
         with told_if_full(records):
-            lock = acquire_lock(Path(records, "at_work"), waits=False)
+            lock = acquire_lock(Path(records, FILE), waits=False)
     except TimeoutError:
         raise SystemExit(
             "error: another run is active in this folder, and both would write the same files. Wait until it has "
@@ -43,7 +44,7 @@ def hold(records: str | Path) -> None:
         raise SystemExit(f"error: {error}") from None
     except OSError as error:
         raise SystemExit(
-            f"error: {Path(records, 'at_work')} cannot be locked ({error.strerror}), so a second run could write the "
+            f"error: {Path(records, FILE)} cannot be locked ({error.strerror}), so a second run could write the "
             "same files. Make it writable, or use a copy of the folder"
         ) from None
     atexit.register(lock.release)

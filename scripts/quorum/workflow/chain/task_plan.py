@@ -133,7 +133,9 @@ class Plan:
         if campaign == OWN and (definition or study["accepted_file"]):
             # A folder for each campaign, so that scoring an earlier one again trains nothing.
             tokens = study["tokens"] or self.task.content["budget"]
-            campaign = HASHED + hash_json([definition or Path(study["accepted_file"]).parent.name, tokens])[:12]
+            # The rows' identity stays legible, so that a withdrawal finds their trainings.
+            identity = "" if definition else Path(study["accepted_file"]).parent.name
+            campaign = HASHED + identity + hash_json([definition, tokens])[:12]
         file = Path(self._config["collective"]["pool_file"])
         if campaign == OWN and not study["tokens"] and contribution_table.is_shipped(file):
             campaign = file.stem  # A whole run trains it under that name too.

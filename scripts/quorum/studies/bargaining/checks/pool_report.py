@@ -16,7 +16,16 @@ from quorum.campaign.entries import Entry, Submission
 from quorum.campaign.limits import MAY_HOLD, MAY_REFER_TO, SHARE, STEREOTYPE
 from quorum.inputs.readers.foreign import read_frame, shown
 from quorum.measures.quality import copies
-from quorum.planner.kit import acceptance, combined_files, mix, next_command, published, readiness, stereotype_goal
+from quorum.planner.kit import (
+    acceptance,
+    combined_files,
+    mix,
+    next_command,
+    published,
+    readiness,
+    stereotype_goal,
+    withdrawal,
+)
 from quorum.storage import files, plain_page, tables
 from quorum.storage.home import HOME
 from quorum.storage.schemas.check_pool import CHECK_POOL, FLAGGED_IN_FILES, FLAGGED_SENTENCES
@@ -92,6 +101,7 @@ def write(
     elif is_gender:
         short = [entry.text for entry in entries if 0 < len(entry.text) <= mix.MAX_CHARACTERS]
         serves_other = stereotype_goal.is_served_by(short)
+    withdrawal.remember([folder], submission, entries, home)
     combined_files.write(submission, (entry for entry in entries if not entry.cause), home)
     if general:
         entries = tuple(entry for entry in entries if entry.cause or not entry.is_general)
