@@ -37,7 +37,7 @@ SHELL := bash
 .DEFAULT_GOAL := reproduce
 # What a failed or interrupted recipe has begun must not pass for finished.
 .DELETE_ON_ERROR:
-.PHONY: reproduce quick check generated lock test test-full test-setup install-slurm install-chromium test-apart test-service test-browser test-interruptions bench docs notebooks lint format coverage durations published docs/results setup help clean distclean
+.PHONY: reproduce quick check generated lock test test-full test-newest test-setup install-slurm install-chromium test-apart test-service test-browser test-interruptions bench docs notebooks lint format coverage durations published docs/results setup help clean distclean
 
 reproduce: $(COMMAND) ## set up, run the study, first a one-seed preview; write results/report and report.zip (the default)
 	@$(QUORUM) run --cores $(CORES) $(if $(CONFIG),--configfile $(CONFIG))
@@ -67,6 +67,23 @@ test-full: $(TESTS_READY) ### the slow unit tests and the other workflow tests; 
 	$(WITH_VENV) $(RUN) -m snakemake retrieve --cores $(CORES) --configfile config/full.yaml
 	$(PYTEST) tests/unit -m slow --dist loadfile
 	$(PYTEST) tests/workflow --ignore $(FIRST_SCORE) -m "not apart" --dist worksteal
+
+# The environment sees the pinned one, so pip installs only what has a newer version. torch keeps its pin, because a
+# later release of it would be a CUDA build of several gigabytes. The score covers the one slow test that is left out.
+# The other tests edit copies of the library, and an installed one would be imported in their place.
+test-newest: $(TESTS_READY) $(CLUSTER_READY) ### install the package with the newest allowed versions; score, and test the models and private interfaces
+	$(SNAKEMAKE) --cores $(CORES) retrieve
+	@set -e; newest=$$(mktemp -d); trap 'rm -rf "$$newest"' EXIT; \
+	$(RUN) -m venv --without-pip "$$newest"; \
+	$(RUN) -c '$(PRINT_PACKAGES)' > "$$("$$newest/bin/python" -c '$(PRINT_PACKAGES)')/pinned.pth"; \
+	"$$newest/bin/python" -m pip install --no-compile --upgrade --upgrade-strategy eager --no-warn-conflicts \
+		. "$$(grep '^torch==' requirements.txt)" > "$$newest/install.log" 2>&1 || { cat "$$newest/install.log" >&2; exit 1; }; \
+	tail -1 "$$newest/install.log"; \
+	export PATH="$$newest/bin:$$PATH" OMP_NUM_THREADS=1; \
+	python -m pytest --quiet tests/newest; \
+	python -m pip uninstall --quiet --yes quorum-study; \
+	python -m pytest --quiet $$(python tests/support/version_tests.py) --deselect tests/unit/models/test_devices.py::test_a_task_is_trained
+PRINT_PACKAGES := import sysconfig; print(sysconfig.get_path("purelib"))
 
 # install,PROGRAMS,PACKAGE: unless one of the programs is there, install the package, which needs root and apt.
 install = command -v $(1) > /dev/null || { apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends $(2); } || { echo "error: these tests need $(2); install it" >&2; exit 1; }

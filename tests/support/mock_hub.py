@@ -41,6 +41,8 @@ class MockHub:
         files = {"config.json": b"{}"} if files == "GatedRepo" else files
         if isinstance(files, str) or revision != REVISION:
             return 404, b"", {"X-Error-Code": files if isinstance(files, str) else "RevisionNotFound"}
+        if rest and rest[0] not in files and not is_gated:
+            return 404, b"", {"X-Error-Code": "EntryNotFound", "X-Repo-Commit": REVISION}
         if what == "tree":
             return 200, json.dumps([_entry(*file, is_gated) for file in files.items()]).encode(), {}
         if is_gated:

@@ -12,7 +12,7 @@ import runs
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
 
-pytestmark = [pytest.mark.workflow, pytest.mark.apart]
+pytestmark = pytest.mark.workflow
 
 IMPORT = """
 configfile: "settings.yaml"
@@ -88,6 +88,7 @@ def importing(tmp_path, place) -> Path:
     return tmp_path
 
 
+@pytest.mark.apart
 def test_an_importing_workflow_runs_its_part_with_its_configuration_in_its_folder(importing, place):
     done = runs.run(importing, configs=())
     assert done.returncode == 0, done.stdout
@@ -117,6 +118,7 @@ def test_the_whole_study_can_be_planned_with_all_paths_in_their_place(importing,
     ],
     ids=["local", "served"],
 )
+@pytest.mark.apart
 def test_scripts_are_told_where_the_files_of_a_module_lie(tmp_path, campaign, targets):
     """Snakemake moves inputs and outputs into the module's folder, and leaves the paths among params as they are."""
     runs.copy_sources(tmp_path / "quorum")
@@ -130,6 +132,7 @@ def test_scripts_are_told_where_the_files_of_a_module_lie(tmp_path, campaign, ta
     assert [line for line in params if "'results/" in line] == []
 
 
+@pytest.mark.apart
 def test_rules_of_the_module_carry_its_name_and_say_what_they_do(importing):
     listed = runs.snakemake(importing, "--list-target-rules").stdout
     assert "quorum_bargaining (Target: the tipping curve" in listed
@@ -138,6 +141,7 @@ def test_rules_of_the_module_carry_its_name_and_say_what_they_do(importing):
     assert "localrules directive specifies rules that are not present" not in linted.stdout
 
 
+@pytest.mark.apart
 def test_a_mistake_in_the_importing_configuration_is_told_as_ones_own(importing):
     runs.write_config(importing, {"campaign": {"seed": [7]}}, "settings.yaml")
     told = runs.snakemake(importing, "--dry-run")

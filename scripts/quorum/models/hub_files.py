@@ -19,6 +19,7 @@ SMALL_FILES = ["*.json", "*.model", "*.txt", "*.jinja"]
 _IGNORED = ["consolidated*", "*/*/*", "[!0-9]*/*", "[0-9][!0-9_]*/*", "[0-9][0-9][!_]*/*"]
 """Copies of the model for other programs. Only folders such as 1_Pooling count: they are the steps of an embedder."""
 _CHECKSUM = re.compile(r"[0-9a-f]{40}|[0-9a-f]{64}")
+_LONGEST_TIMEOUT = 7 * 24 * 3600
 
 
 class UnreachableError(RetrievalError):
@@ -34,7 +35,7 @@ class Commit:
     @property
     def snapshot(self) -> Path:
         """The commit's folder in the cache's documented layout, which all clients share. It may not exist."""
-        disable_telemetry()
+        configure_client()
         from huggingface_hub import constants
 
         cache = Path(constants.HF_HUB_CACHE).expanduser().absolute()
@@ -46,9 +47,14 @@ class Commit:
         return self.key in ("model", "defense.embedder")
 
 
-def disable_telemetry() -> None:
-    """Call this first, because the client reads the variable when it is imported."""
+def configure_client() -> None:
+    """Switch the hub client's telemetry off, and limit its timeouts. Call it before any other import of the client."""
     os.environ["HF_HUB_DISABLE_TELEMETRY"] = "1"
+    from huggingface_hub import constants
+
+    # Users of a slow mirror set years to mean "no limit", which overflows in httpcore2 2.19 and fails every request.
+    constants.HF_HUB_ETAG_TIMEOUT = min(constants.HF_HUB_ETAG_TIMEOUT, _LONGEST_TIMEOUT)
+    constants.HF_HUB_DOWNLOAD_TIMEOUT = min(constants.HF_HUB_DOWNLOAD_TIMEOUT, _LONGEST_TIMEOUT)
 
 
 def download(commit: Commit, patterns: Sequence[str]) -> None:

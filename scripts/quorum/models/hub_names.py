@@ -27,7 +27,7 @@ def pin(model: str) -> tuple[str, str]:
 
 def _find_commit(repository: str) -> tuple[str, str]:
     """Return the commit of the branch main, and where it comes from."""
-    hub_files.disable_telemetry()
+    hub_files.configure_client()
     from huggingface_hub import HfApi, errors
 
     client = HfApi(token=False)

@@ -21,11 +21,13 @@ from quorum.command.api import evaluating
 from quorum.command.arguments import Arguments
 from quorum.command.checking import read_config
 from quorum.inputs.downloads.packages import RetrievalError
-from quorum.models import hub, hub_names
+from quorum.models import hub, hub_folder, hub_names, local
 from quorum.statistics.score import citation, combining, result_files
 from quorum.statistics.score.score_spec import ScoreSpec
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
+from quorum.storage.home import HOME
+from quorum.training import fine_tune
 from quorum.world.task import folder as task_folder
 
 WEIGHTS = save({"a.weight": np.zeros(3, dtype=np.float32)})
@@ -45,6 +47,9 @@ def server(monkeypatch, tmp_path_factory):
         monkeypatch.setattr(constants, "ENDPOINT", found.address)
         monkeypatch.setattr(constants, "HUGGINGFACE_CO_URL_TEMPLATE", template)
         monkeypatch.setattr(constants, "HF_HUB_OFFLINE", False)
+        monkeypatch.setattr(constants, "HF_HUB_ETAG_TIMEOUT", 60)
+        # transformers keeps one client, with the address that the hub had at its first use.
+        monkeypatch.setattr("transformers.utils.hub._hf_api", None)
         monkeypatch.setattr(constants, "HF_HUB_DISABLE_TELEMETRY", True)
         monkeypatch.setattr(constants, "HF_HUB_CACHE", str(tmp_path_factory.mktemp("cache")))
         monkeypatch.setattr(time, "sleep", lambda _: None)  # between the client's own tries
@@ -124,6 +129,14 @@ def test_a_corrupt_download_is_refused_until_the_advice_is_followed(server, tmp_
     hub.retrieve(NAME, REVISION, tmp_path)
     assert (tmp_path / "model.safetensors").read_bytes() == WEIGHTS
     assert (tmp_path / "model.safetensors").samefile(cache_files(["model.safetensors"]) / "model.safetensors")
+
+
+@pytest.mark.parametrize("variable", ["HF_HUB_ETAG_TIMEOUT", "HF_HUB_DOWNLOAD_TIMEOUT"])
+def test_a_timeout_of_years_lets_a_model_arrive(shelf, tmp_path, monkeypatch, variable):
+    shelf[NAME] = WHOLE
+    monkeypatch.setattr(constants, variable, 10**12)
+    hub.retrieve(NAME, REVISION, tmp_path)
+    assert files_of(tmp_path) == WHOLE
 
 
 def test_a_full_cache_is_named_with_the_remedy(shelf, tmp_path, monkeypatch):
@@ -320,6 +333,22 @@ def test_a_mistyped_folder_and_a_pinned_model_are_not_looked_up(shelf, tmp_path,
     Path("someone").mkdir()
     with pytest.raises(ValueError, match="is not a folder"):
         hub_names.pin(NAME)
+
+
+@pytest.mark.slow
+def test_the_manuals_program_loads_an_adapters_own_commit(shelf, tiny_folder, tmp_path, monkeypatch):
+    """The mock hub has no branch main, so a file of any other revision is missing."""
+    monkeypatch.chdir(tmp_path)
+    shelf[NAME] = files_of(tiny_folder) | {"chat_template.jinja": b"{{ messages[0].content }}"}
+    folder = Path(hub_folder.MODELS, "someone--a-model", REVISION)
+    hub.retrieve(NAME, REVISION, folder)
+    schedule = fine_tune.Schedule(1, fine_tune.ALL, 2, 4, 1e-2, 1, 2, 0.1)
+    wrapped = fine_tune.with_adapter(local.load(folder, "float32"), schedule, 1)
+    fine_tune.save_adapter(wrapped, "results/score/adapters/campaign/seed1", *hub_folder.find_origin(folder))
+    manual = (HOME / "docs/scoring.md").read_text("utf-8").partition("## The trained models")[2]
+    names = {}
+    exec(manual.partition("```python")[2].partition("```")[0], names)
+    assert names["answer"] and hub_folder.find_origin(tiny_folder) is None
 
 
 def test_an_edited_blob_of_another_commit_is_refused_and_kept(shelf, tmp_path):

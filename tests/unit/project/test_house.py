@@ -15,6 +15,7 @@ import pytest
 import yaml
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
+from packaging.version import Version
 
 from quorum.storage import catalogue
 from quorum.storage.tables import meaning
@@ -53,6 +54,14 @@ def test_every_direct_dependency_is_pinned_within_its_bounds(name):
     if name in EXTRAS:
         assert pins("requirements.txt").items() <= pinned.items()
     assert not [package for package in pinned if package.startswith(("nvidia", "cuda", "triton"))]
+
+
+@pytest.mark.parametrize("name", ["transformers", "peft", "snakemake"])
+def test_the_pin_is_the_oldest_allowed_version(name):
+    """`make test-newest` tests the other end of the range."""
+    (allowed,) = (line.specifier for line in map(Requirement, PROJECT["dependencies"]) if line.name == name)
+    (oldest,) = (bound.version for bound in allowed if bound.operator == ">=")
+    assert Version(pins("requirements.txt")[name]) == Version(oldest)
 
 
 @pytest.mark.slow
