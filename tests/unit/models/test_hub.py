@@ -339,6 +339,8 @@ def test_a_mistyped_folder_and_a_pinned_model_are_not_looked_up(shelf, tmp_path,
 def test_the_manuals_program_loads_an_adapters_own_commit(shelf, tiny_folder, tmp_path, monkeypatch):
     """The mock hub has no branch main, so a file of any other revision is missing."""
     monkeypatch.chdir(tmp_path)
+    # peft would load the adapter onto the mock device, once another test has registered it.
+    monkeypatch.setattr("peft.peft_model.infer_device", lambda: "cpu")
     shelf[NAME] = files_of(tiny_folder) | {"chat_template.jinja": b"{{ messages[0].content }}"}
     folder = Path(hub_folder.MODELS, "someone--a-model", REVISION)
     hub.retrieve(NAME, REVISION, folder)
