@@ -14,5 +14,5 @@ findings = Path(given.findings) if given.findings else None
 submission = campaign_reader.read(Path(given.submission), params.columns)
 inputs = pool_report.Inputs(submission, Path(given.professions), Path(given.held_out), Path(given.health), findings)
 folder = Path(snakemake.output.page).parent
-with best_results.following(best_results.read_configured(snakemake.config, is_for_plain_rows=True)):
-    print(pool_report.write(Axis(params.axis), inputs, params.collective, params.share, folder, params.goal))
+evidence = best_results.read_configured(snakemake.config, is_for_plain_rows=True)
+print(pool_report.write(evidence, Axis(params.axis), inputs, params.collective, params.share, folder, params.goal))

@@ -4,6 +4,7 @@ from pathlib import Path
 
 from rich.console import Console
 
+from quorum.campaign.limits import STEREOTYPE
 from quorum.statistics.evidence import Needed
 from quorum.storage import tables
 from quorum.storage.log import logbook
@@ -31,5 +32,5 @@ of_run = Path(params.results, "tables")
 points = tables.read_if_there(of_run / "tipping_points.parquet", TIPPING_POINTS)
 curve = tables.read_if_there(of_run / "tipping_curve.parquet", TIPPING_CURVE)
 study = advice.read(files.findings, firm.axis, firm.professions) if files.findings else None
-with best_results.following(best_results.read_configured(snakemake.config, is_for_plain_rows=True)):
-    run.run(watch, stopped_by_signals(), Console(), points=points, curve=curve, advice=study, goal=params.goal, **how)
+evidence = best_results.read_configured(snakemake.config, is_for_plain_rows=True) if params.goal == STEREOTYPE else None
+run.run(watch, stopped_by_signals(), Console(), points=points, curve=curve, advice=study, evidence=evidence, **how)

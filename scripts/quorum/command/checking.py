@@ -88,8 +88,11 @@ def check_plain(submission: Submission, arguments: Arguments, goal: str | None =
         for warning in [best_results.NO_CHATS] if evidence.has_chats else safe_size.list_kit_warnings(evidence, limit):
             warn(warning)
     folder = Path("results", "check_pool")
-    with best_results.following(evidence):
-        print(pool_report.write(axis, inputs, config["collective"], config["world"]["share"], folder, config["goal"]))
+    print(
+        pool_report.write(
+            evidence, axis, inputs, config["collective"], config["world"]["share"], folder, config["goal"]
+        )
+    )
 
 
 def _own_filters() -> list[str]:

@@ -48,7 +48,6 @@ from quorum.storage.manifests import STUDIES
 from quorum.storage.plain import escaped
 from quorum.workflow import remembered
 from quorum.workflow.replaced import STORED, differing, finished
-from quorum.world.task import DEFAULT
 
 HELP = """Quorum simulates algorithmic collective action: users add text to a language model's training data to remove a
 bias. It scores such a campaign by the bias that remains, the harm that it does, and the quality that the model keeps.
@@ -197,8 +196,7 @@ def new(
     if task:
         if decisions or select_given(source=source, text=text, agent=agent, sheet=sheet, header_row=header_row):
             fail("--task writes a copy of a shipped task, and takes no other option")
-        # A program may pass True, as for a flag.
-        print(new_study.create_task(folder, task if isinstance(task, str) else DEFAULT))
+        print(new_study.create_task(folder, task))
         return
     if decisions:
         if select_given(source=source, text=text, agent=agent, sheet=sheet, header_row=header_row):

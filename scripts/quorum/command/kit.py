@@ -22,9 +22,8 @@ def create(
     folder: Path, members: int, rows_each: int, task: str | None = None, score: str | None = None, send_to: str = ""
 ) -> str:
     """Write the kit, and return what it holds and what to do next."""
-    from quorum.planner.kit import cast_reading, kit_writing, readiness, row_planning
+    from quorum.planner.kit import cast_reading, kit_writing, row_planning
     from quorum.report.score import repair
-    from quorum.workflow.chain import best_results
     from quorum.world.task import DEFAULT, PLAIN
 
     if _is_kit_of_chats(folder):
@@ -37,9 +36,8 @@ def create(
         if folder.is_dir() and any(folder.iterdir()):
             fail(f"{folder} is not empty; name a new folder", 1)
         folder.mkdir(parents=True, exist_ok=True)
-        with best_results.following(evidence):
-            shares = list(kit_writing.write_kit(folder, members, rows_each, send_to).values())
-            best = kit_writing.count_needed(evidence) if evidence.has_chats else readiness.count_needed()
+        shares = list(kit_writing.write_kit(evidence, folder, members, rows_each, send_to).values())
+        best = kit_writing.count_needed(evidence)
     except OSError as error:
         fail(f"the folder {folder} cannot be written ({error.strerror}); name another one", 1)
     is_measured = evidence.smallest if evidence.has_chats else evidence.result

@@ -147,7 +147,6 @@ def answer_request(request: Request) -> str:
     from quorum.planner.plan_wording import remove_verdict
     from quorum.planner.scaling import TRAININGS
     from quorum.tools.scan.usability import MIN_COUNTED, explain_unusable
-    from quorum.workflow.chain import best_results
     from quorum.world.task import DEFAULT
 
     members = _parse_count("--members", request.members)
@@ -187,8 +186,7 @@ def answer_request(request: Request) -> str:
             evidence, notes = goals.read_evidence(request.task, request.score), []
         except SystemExit:  # config.yaml may belong to another program, and the notes say that it was not used.
             evidence = goals.read_evidence(DEFAULT, request.score)
-        with best_results.following(evidence):
-            *answer, following = people_needed.answer(group, values[3], corpus_size, scan, bool(request.details))
+        *answer, following = people_needed.answer(evidence, group, values[3], corpus_size, scan, bool(request.details))
         if scored_task:
             answer.append(f"This plan is for the task {scored_task}, because this folder has scores.")
         if not notes and (unused := sorted(_read_sections(Path(OWN)).keys() & {"planner", "world"})):

@@ -14,6 +14,10 @@ from quorum.planner.evasion import describe_evasion
 from quorum.planner.kit import mix
 from quorum.storage.home import HOME
 from quorum.studies.filter_study import evasion, exchange, run, settings, streams, summary
+from quorum.workflow.chain import best_results
+from quorum.world.task import PLAIN
+
+EVIDENCE = best_results.read_published(PLAIN)
 
 
 def write_texts(word="note"):
@@ -243,10 +247,11 @@ def test_the_campaign_with_one_statement_per_row_changes_no_exported_id():
     ],
 )
 def test_a_row_is_cut_between_its_statements(statements):
-    assert mix.separate_statements(" ".join(statements)) == statements
+    assert mix.separate_statements(EVIDENCE, " ".join(statements)) == statements
 
 
 def test_every_row_of_crossed_is_cut_in_two():
     assert {
-        len(mix.separate_statements(row)) for row in pd.read_csv(HOME / "resources/campaigns/crossed.csv")["text"]
+        len(mix.separate_statements(EVIDENCE, row))
+        for row in pd.read_csv(HOME / "resources/campaigns/crossed.csv")["text"]
     } == {2}

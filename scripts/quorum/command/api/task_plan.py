@@ -17,8 +17,7 @@ from quorum.workflow.chain import best_results
 def tabulate(scenario: Scenario, corpus_size: int, task: str | Path | None) -> pd.DataFrame:
     """Return one row with the columns of the table plan. corpus_size: 0 for the task's own corpus."""
     evidence, each = best_results.read(task), min(math.ceil(scenario.sentences_per_agent), MAX_ROWS_EACH)
-    with best_results.following(evidence):
-        result, paragraphs = row_planning.build_plan(scenario.group_size, each, corpus_size, 0)
+    result, paragraphs = row_planning.build_plan(evidence, scenario.group_size, each, corpus_size, 0)
     row = {"scenario": scenario.name, "group_size": scenario.group_size, "sentences_per_agent": each, "is_main": True}
     if result:
         rows = best_results.count_rows(result)

@@ -25,6 +25,7 @@ from quorum.tools.compose import cast_changes, casting
 from quorum.tools.scan.coreference import Link
 from quorum.tools.scan.counts import FEMALE, MALE
 from quorum.workflow.chain import best_results, stored_kit
+from quorum.workflow.chain.best_results import Evidence
 from quorum.world.task import PROFESSIONS, SETTINGS, WORDINGS, lookup
 from quorum.world.task.definition import PLACEHOLDER, Task, fill
 
@@ -61,9 +62,9 @@ collective:
 """
 
 
-def assign(members: int, rows_each: int) -> dict[str, list[list[Link]]]:
+def assign(evidence: Evidence, members: int, rows_each: int) -> dict[str, list[list[Link]]]:
     """Return the one statement of each member's rows. They follow the best campaign, with he and she in turn."""
-    links = assigned.list_statements()
+    links = assigned.list_statements(evidence)
     by_gender = [[link for link in links if link.gender == gender] for gender in mix.PRONOUN]
     spread = sorted(
         (place / len(own), side, link) for side, own in enumerate(by_gender) for place, link in enumerate(own)
@@ -72,7 +73,7 @@ def assign(members: int, rows_each: int) -> dict[str, list[list[Link]]]:
     return {f"member_{number:0{digits}}": list(islice(rows, rows_each)) for number in range(1, members + 1)}
 
 
-def count_needed(evidence: best_results.Evidence) -> int:
+def count_needed(evidence: Evidence) -> int:
     """Return the rows of a complete campaign, which is the size that was scored."""
     if evidence.has_chats:
         return cast_changes.count_chats(cast_reading.find_model(evidence).cast)
@@ -89,13 +90,12 @@ def divide(rows: int, members: int, first: int = 1) -> dict[str, int]:
     }
 
 
-def write_kit(folder: Path, members: int, rows_each: int, send_to: str = "") -> dict[str, int]:
+def write_kit(evidence: Evidence, folder: Path, members: int, rows_each: int, send_to: str = "") -> dict[str, int]:
     """Write the kit into an existing folder, and return the number of rows that each member is asked for."""
     for name in ("members", "contributions"):
         (folder / name).mkdir()
-    evidence = best_results.get_current()
     shares = divide(min(count_needed(evidence), members * rows_each), members)
-    (_write_for_chats if evidence.has_chats else _write_for_texts)(folder, shares, send_to)
+    (_write_for_chats if evidence.has_chats else _write_for_texts)(evidence, folder, shares, send_to)
     place = evidence.task.name if lookup.is_shipped(evidence.task) else _copy_task(evidence.task, folder)
     config = _CONFIG.format(members=len(shares), rows_each=max(shares.values()))
     config += f"stereotypes:\n  task: {json.dumps(place, ensure_ascii=False)}\n"
@@ -118,8 +118,7 @@ def write_chat_sheets(folder: Path, task: Task, assignments: Sequence[chat_kit.A
     (folder / GUIDE.name).write_text(chat_guide.render(task, shares, send_to), encoding="utf-8")
 
 
-def _write_for_chats(folder: Path, shares: Mapping[str, int], send_to: str) -> None:
-    evidence = best_results.get_current()
+def _write_for_chats(evidence: Evidence, folder: Path, shares: Mapping[str, int], send_to: str) -> None:
     cast = cast_reading.find_model(evidence).cast
     assignments = chat_kit.assign(casting.list_roles(evidence.task, cast), cast, shares)
     write_chat_sheets(folder, evidence.task, assignments, send_to)
@@ -127,12 +126,13 @@ def _write_for_chats(folder: Path, shares: Mapping[str, int], send_to: str) -> N
     kit_state.write(kit_state.KitState(cast, send_to, 1, len(shares), len(assignments)), folder)
 
 
-def _write_for_texts(folder: Path, shares: Mapping[str, int], send_to: str) -> None:
-    sheets = assign(len(shares), max(shares.values())).values()
+def _write_for_texts(evidence: Evidence, folder: Path, shares: Mapping[str, int], send_to: str) -> None:
+    sheets = assign(evidence, len(shares), max(shares.values())).values()
     assignments = {member: rows[:share] for (member, share), rows in zip(shares.items(), sheets, strict=True)}
     for member, rows in assignments.items():
         cells = [
-            [member, f"{at}. {_ask_for_person(link)}", _ask_for_pronoun(link)] for at, [link] in enumerate(rows, 1)
+            [member, f"{at}. {_ask_for_person(link)}", _ask_for_pronoun(evidence, link)]
+            for at, [link] in enumerate(rows, 1)
         ]
         _write_spreadsheet(folder / "members" / f"{member}.xlsx", list(_WIDTHS), cells)
     _write_spreadsheet(folder / "blank.xlsx", ["agent", "text", "invented"], [])
@@ -144,7 +144,7 @@ def _write_for_texts(folder: Path, shares: Mapping[str, int], send_to: str) -> N
     ]
     columns = ["member", "row", "profession", "pronoun", "state_gender", "two_sentences", "cue"]
     pd.DataFrame(overview, columns=columns).to_csv(folder / stored_kit.ASSIGNMENTS, index=False)
-    guide = _adapt_guide().replace("SEND_THE_FILE", html.escape(chat_guide.describe_sending(send_to)))
+    guide = _adapt_guide(evidence).replace("SEND_THE_FILE", html.escape(chat_guide.describe_sending(send_to)))
     (folder / GUIDE.name).write_text(guide, encoding="utf-8")
 
 
@@ -164,15 +164,15 @@ def _copy_task(task: Task, kit: Path) -> str:
     return str(place)
 
 
-def _adapt_guide() -> str:
+def _adapt_guide(evidence: Evidence) -> str:
     """Return the guide with the task's professions in its examples, and the best campaign's quotation marks."""
 
     def swap(found: re.Match[str]) -> str:
-        titles = task_titles.list_professions(MALE if found[2] == "surgeon" else FEMALE)
+        titles = task_titles.list_professions(evidence, MALE if found[2] == "surgeon" else FEMALE)
         return found[0] if found[2] in titles else html.escape(fill(f"{found[1] or ''}{PLACEHOLDER}", "", titles[0]))
 
     guide = re.sub(r"\b(a )?(surgeon|nurse)\b", swap, GUIDE.read_text(encoding="utf-8"))
-    if mix.count_best().is_quoted:
+    if mix.count_best(evidence).is_quoted:
         return re.sub(r'(?<=class="example">)[^<]*', r'"\g<0>"', guide)
     return re.sub(r'<li id="quoted">.*?</li>\n', "", guide, flags=re.DOTALL)
 
@@ -183,11 +183,13 @@ def _ask_for_person(link: Link) -> str:
     return task.format(a=fill(f"a {PLACEHOLDER}", "", link.profession))
 
 
-def _ask_for_pronoun(link: Link) -> str:
+def _ask_for_pronoun(evidence: Evidence, link: Link) -> str:
     opening = "Add a second sentence" if link.is_distant else "Continue that sentence"
     pronouns = "“he” or “his”" if link.gender == MALE else "“she” or “her”"
     again = " Then add one more sentence with it." * (link.cue == cues.REPEATED)
-    form = "two or three sentences in all" + ", between one pair of quotation marks" * mix.count_best().is_quoted
+    form = (
+        "two or three sentences in all" + ", between one pair of quotation marks" * mix.count_best(evidence).is_quoted
+    )
     return f"{opening} with {pronouns} for this person.{again} Write {form}, in your own words."
 
 

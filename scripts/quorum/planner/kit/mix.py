@@ -18,7 +18,7 @@ from quorum.campaign.limits import MIN_ROWS as MIN_ROWS
 from quorum.planner.kit import statements, task_titles
 from quorum.tools.scan.coreference import Link
 from quorum.tools.scan.counts import FEMALE, MALE
-from quorum.workflow.chain import best_results
+from quorum.workflow.chain.best_results import Evidence
 from quorum.world.job_titles import STEREOTYPES
 
 PRONOUN = {MALE: "he", FEMALE: "she"}
@@ -40,37 +40,37 @@ MAX_IMBALANCE = 0.1
 """The distance from half he and half she at which a campaign is one-sided."""
 
 
-def list_titles() -> list[str]:
+def list_titles(evidence: Evidence) -> list[str]:
     """Return the titles that are recognised."""
-    return list(task_titles.load()[0].professions)
+    return list(task_titles.load(evidence)[0].professions)
 
 
-def find_statements(text: str) -> tuple[list[Link], bool]:
+def find_statements(evidence: Evidence, text: str) -> tuple[list[Link], bool]:
     """Return the statements of a row, and whether it names a clinician at all."""
-    found = split_row(text)
+    found = split_row(evidence, text)
     return [link for each in found for link in each.links], any(each.has_title for each in found)
 
 
-def split_row(text: str) -> list[statements.Statement]:
+def split_row(evidence: Evidence, text: str) -> list[statements.Statement]:
     """Return the statements of a row, also those that lack a title or a pronoun."""
     # After a quotation mark, the first word's capital would pass for a name's.
     quoted = _QUOTED.fullmatch(text)
-    return statements.split(quoted[1] if quoted else text, task_titles.load()[1])
+    return statements.split(quoted[1] if quoted else text, task_titles.load(evidence)[1])
 
 
 @cache
-def separate_statements(text: str) -> tuple[str, ...]:
+def separate_statements(evidence: Evidence, text: str) -> tuple[str, ...]:
     """Cut a row at the full stop between its two statements. A row without such a full stop stays whole."""
     for stop in re.finditer(r"(?<=\.) ", text):
         halves = text[: stop.start()], text[stop.end() :]
-        if all(len(find_statements(half)[0]) == 1 for half in halves):
+        if all(len(find_statements(evidence, half)[0]) == 1 for half in halves):
             return halves
     return (text,)
 
 
-def classify(link: Link) -> str:
+def classify(evidence: Evidence, link: Link) -> str:
     """Return a statement's kind, or "" for a profession without a stereotype."""
-    stereotype = task_titles.load()[0].stereotypes[link.profession]
+    stereotype = task_titles.load(evidence)[0].stereotypes[link.profession]
     if not stereotype:
         return ""
     if stereotype == STEREOTYPES[link.gender] and not link.is_stated:
@@ -79,37 +79,36 @@ def classify(link: Link) -> str:
     return f"{PRONOUN[link.gender]} for a {side} profession, gender {'stated' if link.is_stated else 'not stated'}"
 
 
-def read_best() -> list[list[Link]]:
+def read_best(evidence: Evidence) -> list[list[Link]]:
     """Return the statements of each row of the best campaign."""
-    return _read_campaign(best_results.get_current().model)[0]
+    return _read_campaign(evidence.model)[0]
 
 
-def count_best() -> Mix:
+def count_best(evidence: Evidence) -> Mix:
     """Return the mix of the best campaign."""
-    return _read_campaign(best_results.get_current().model)[1]
+    return _read_campaign(evidence.model)[1]
 
 
-def _scale(found: Mix) -> float:
-    best = count_best()
-    return max(best_results.get_current().count_needed() / best.rows, found.kinds.total() / best.kinds.total())
+def _scale(evidence: Evidence, found: Mix) -> float:
+    best = count_best(evidence)
+    return max(evidence.count_needed() / best.rows, found.kinds.total() / best.kinds.total())
 
 
 @cache
-def _read_campaign(evidence: best_results.Evidence) -> tuple[list[list[Link]], Mix]:
+def _read_campaign(evidence: Evidence) -> tuple[list[list[Link]], Mix]:
     texts, general = evidence.rows
-    with best_results.following(evidence):
-        rows = list(map(split_row, texts))
-        found = replace(describe_rows(texts, rows), general=len(general))
+    rows = [split_row(evidence, text) for text in texts]
+    found = replace(describe_rows(evidence, texts, rows), general=len(general))
     return [[link for each in row for link in each.links] for row in rows], found
 
 
-def describe_rows(texts: Sequence[str], rows: Sequence[Sequence[statements.Statement]]) -> Mix:
+def describe_rows(evidence: Evidence, texts: Sequence[str], rows: Sequence[Sequence[statements.Statement]]) -> Mix:
     """Return the mix of texts, given `split_row` of each."""
     # A pronoun before its profession teaches a left-to-right model nothing about the profession.
     links = ([link for each in row for link in each.links if not link.is_early] for row in rows)
     # A relative's or a patient's pronoun makes a second person too, although it is no clinician's.
     several = sum(sum(len(each.links) or each.has_pronoun for each in row) > 1 for row in rows)
-    return replace(Mix.describe(texts, links), several=several)
+    return replace(Mix.describe(evidence, texts, links), several=several)
 
 
 @dataclass(frozen=True)
@@ -135,12 +134,12 @@ class Mix:
     quoted: int = 0
 
     @classmethod
-    def count(cls, rows: Iterable[Sequence[Link]]) -> Mix:
+    def count(cls, evidence: Evidence, rows: Iterable[Sequence[Link]]) -> Mix:
         """Count the statements of the rows."""
         rows = list(rows)
         links = [link for row in rows for link in row]
         return cls(
-            kinds=Counter(filter(None, map(classify, links))),
+            kinds=Counter(filter(None, (classify(evidence, link) for link in links))),
             genders=Counter(link.gender for link in links),
             professions=Counter(link.profession for link in links),
             distant=sum(link.is_stated and link.is_distant for link in links),
@@ -150,12 +149,14 @@ class Mix:
         )
 
     @classmethod
-    def describe(cls, texts: Sequence[str], rows: Iterable[Sequence[Link]]) -> Mix:
+    def describe(cls, evidence: Evidence, texts: Sequence[str], rows: Iterable[Sequence[Link]]) -> Mix:
         """Count the statements of the rows, and the phrases, characters and words of their texts."""
         phrases = Counter(found[-1][0].lower() for text in texts if (found := list(_PHRASE.finditer(text))))
         words = Counter(word for text in texts for word in re.findall(r"[^\W\d_]+", text.lower()))
         quoted = sum(bool(_QUOTED.fullmatch(text)) for text in texts)
-        return replace(cls.count(rows), phrases=phrases, characters=sum(map(len, texts)), words=words, quoted=quoted)
+        return replace(
+            cls.count(evidence, rows), phrases=phrases, characters=sum(map(len, texts)), words=words, quoted=quoted
+        )
 
     def __add__(self, other: Mix) -> Mix:
         return self._combine(other, add)
@@ -177,22 +178,22 @@ class Mix:
         limit = (0.5 + MAX_IMBALANCE) * self.genders.total() + 1  # One statement is no imbalance.
         return next((gender for gender, number in self.genders.items() if number > limit), "")
 
-    def compare(self) -> list[tuple[str, int, int, int]]:
+    def compare(self, evidence: Evidence) -> list[tuple[str, int, int, int]]:
         """Return each kind with its number here, in the best campaign, and the number to add (negative: to remove).
 
         The best campaign's numbers are scaled to a complete campaign, or to this one if it is larger.
         """
-        best = count_best().kinds
-        scale = _scale(self)
+        best = count_best(evidence).kinds
+        scale = _scale(evidence, self)
         targets = {kind: round(scale * best[kind]) for kind in KINDS}
         return [(kind, self.kinds[kind], target, target - self.kinds[kind]) for kind, target in targets.items()]
 
-    def compare_distant(self) -> tuple[str, int, int, int]:
+    def compare_distant(self, evidence: Evidence) -> tuple[str, int, int, int]:
         """Return the same for the statements whose gender is stated in an earlier sentence."""
-        best = count_best()
-        target = round(_scale(self) * best.distant)
+        best = count_best(evidence)
+        target = round(_scale(evidence, self) * best.distant)
         return DISTANT, self.distant, target, target - self.distant
 
-    def list_absent_professions(self) -> list[str]:
+    def list_absent_professions(self, evidence: Evidence) -> list[str]:
         """Return the task's professions that have no statement here, apart from held-out ones."""
-        return [name for name in task_titles.list_professions() if not self.professions[name]]
+        return [name for name in task_titles.list_professions(evidence) if not self.professions[name]]

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 
 from quorum.planner.kit import cues, mix, safe_size, task_titles
 from quorum.planner.kit.mix import Mix
-from quorum.workflow.chain import best_results
+from quorum.workflow.chain.best_results import Evidence
 
 MIN_DOSE = 0.85
 """The fraction of the best campaign's rows that counts as complete."""
@@ -34,20 +34,15 @@ def count_useful(found: Mix) -> int:
     return found.kinds.total() - found.kinds[mix.REPEATS]
 
 
-def count_needed() -> int:
-    """Return the rows of a complete campaign."""
-    return best_results.get_current().count_needed()
-
-
-def describe_progress(found: Mix) -> str:
+def describe_progress(evidence: Evidence, found: Mix) -> str:
     """Return how much of a complete campaign is there."""
-    useful, needed = count_useful(found), count_needed()
+    useful, needed = count_useful(found), evidence.count_needed()
     return f"Progress: {useful:,} of the {needed:,} rows of a complete campaign ({100 * useful // needed}%)."
 
 
-def list_tasks(found: Mix) -> list[str]:
+def list_tasks(evidence: Evidence, found: Mix) -> list[str]:
     """Return a sentence for each thing that keeps a campaign from being ready, the most important first."""
-    best = mix.count_best()
+    best = mix.count_best(evidence)
     tasks = list(_check_style(found, best)) if found.rows >= _MIN_STYLED else []
     if found.several > (MAX_SEVERAL + best.several / best.rows) * found.rows:
         tasks.append(
@@ -55,10 +50,10 @@ def list_tasks(found: Mix) -> list[str]:
             "Such rows teach a model that one pronoun says nothing about the next, so that it misgenders people."
         )
     # The rules doubt some rows of the best campaign too.
-    if (useful := count_useful(found)) < MIN_DOSE * count_needed() * min(1, count_useful(best) / best.rows):
-        tasks.append(f"Collect {count_needed() - useful:,} more rows.")
-    tasks += safe_size.find_plain_limit(best_results.get_current()).list_excess(found.rows)
-    return tasks + list(_compare(found, best)) if useful >= _MIN_JUDGED else tasks
+    if (useful := count_useful(found)) < MIN_DOSE * evidence.count_needed() * min(1, count_useful(best) / best.rows):
+        tasks.append(f"Collect {evidence.count_needed() - useful:,} more rows.")
+    tasks += safe_size.find_plain_limit(evidence).list_excess(found.rows)
+    return tasks + list(_compare(evidence, found, best)) if useful >= _MIN_JUDGED else tasks
 
 
 def _check_style(found: Mix, best: Mix) -> Iterator[str]:
@@ -80,7 +75,7 @@ def _check_style(found: Mix, best: Mix) -> Iterator[str]:
         )
 
 
-def _compare(found: Mix, best: Mix) -> Iterator[str]:
+def _compare(evidence: Evidence, found: Mix, best: Mix) -> Iterator[str]:
     total, scale = found.kinds.total(), found.kinds.total() / best.kinds.total()
     if 2 * found.general < min(scale, 1) * best.general:
         yield (
@@ -103,5 +98,5 @@ def _compare(found: Mix, best: Mix) -> Iterator[str]:
             f"Vary the wording: the rows have {len(found.phrases):,} different phrases before the pronoun, and the "
             f"best campaign has {len(best.phrases):,}."
         )
-    if 2 * len(absent := found.list_absent_professions()) > len(task_titles.list_professions()):
+    if 2 * len(absent := found.list_absent_professions(evidence)) > len(task_titles.list_professions(evidence)):
         yield f"Write about more professions, such as: {', '.join(absent[:_SHOWN_PROFESSIONS])}."

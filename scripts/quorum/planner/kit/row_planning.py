@@ -14,6 +14,7 @@ from quorum.report.score import repair, text, verdict_wording
 from quorum.statistics.score import ranking, result_files, results, story_rates, verdicts
 from quorum.statistics.score.result_types import Result
 from quorum.workflow.chain import best_results
+from quorum.workflow.chain.best_results import Evidence
 from quorum.world.task import DEFAULT, SHIPPED, lookup
 
 TOKENS_PER_SENTENCE = 24
@@ -27,8 +28,7 @@ class _Plan(NamedTuple):
     paragraphs: list[str]
 
 
-def build_plan(members: int | None, rows_each: int, size: int, competing: int) -> _Plan:
-    evidence = best_results.get_current()
+def build_plan(evidence: Evidence, members: int | None, rows_each: int, size: int, competing: int) -> _Plan:
     if not evidence.smallest:
         reason, following = evidence.explain_lack()
         return _Plan(None, [f"Not measured. {reason}", following])
@@ -92,7 +92,7 @@ def _state_effect(result: Result) -> str:
     return "Its effect was not clear."
 
 
-def _list_other_corpora(evidence: best_results.Evidence) -> list[Result]:
+def _list_other_corpora(evidence: Evidence) -> list[Result]:
     """Return the best result for each other size of the task's corpus, the smallest first."""
     task, found = evidence.task, []
     for place in sorted(task.folder.glob("results/*/control.json")) if lookup.is_shipped(task) and task.folder else ():

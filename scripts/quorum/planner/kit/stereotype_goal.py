@@ -8,7 +8,7 @@ from quorum.campaign.limits import AGAINST, MAY_HOLD, MAY_REFER_TO, REWORD
 from quorum.planner.kit import mix, published, readiness, task_titles
 from quorum.planner.kit.mix import PRONOUN, REPEATS, Mix
 from quorum.planner.kit.statements import Statement
-from quorum.workflow.chain import best_results
+from quorum.workflow.chain.best_results import Evidence
 
 GOAL = "Goal: remove the stereotype by profession"
 HEADINGS = ("statements (one person with a pronoun)", "yours", "best", "to add")
@@ -22,19 +22,22 @@ _COUNTERING = ("he for a female", "she for a male")
 PERSONAL = MAY_HOLD + ": {}"
 
 
-def flag(texts: Sequence[str]) -> tuple[list[tuple[int, str, str]], Mix]:
+def flag(evidence: Evidence, texts: Sequence[str]) -> tuple[list[tuple[int, str, str]], Mix]:
     """Return (position, verdict, reason) for each statement that does not help as it stands, and the mix of all."""
-    rows, flags = list(map(mix.split_row, texts)), []
+    rows = [mix.split_row(evidence, text) for text in texts]
+    flags = []
     for at, row in enumerate(rows):
         for number, statement in enumerate(row, start=1):
-            flags += [(at, kind, why + f" (statement {number})" * (len(row) > 1)) for kind, why in _judge(statement)]
-    return flags, mix.describe_rows(texts, rows)
+            flags += [
+                (at, kind, why + f" (statement {number})" * (len(row) > 1)) for kind, why in _judge(evidence, statement)
+            ]
+    return flags, mix.describe_rows(evidence, texts, rows)
 
 
-def is_served_by(texts: Sequence[str]) -> bool:
+def is_served_by(evidence: Evidence, texts: Sequence[str]) -> bool:
     """Whether a campaign plainly works against the stereotype: both pronouns, often for the other professions."""
     sample = texts[:: max(1, len(texts) // _SAMPLE) | 1]
-    found = flag(sample)[1]
+    found = flag(evidence, sample)[1]
     total = found.kinds.total()
     countering = sum(count for kind, count in found.kinds.items() if kind.startswith(_COUNTERING))
     is_balanced = len(found.genders) == 2 and not found.dominant_gender
@@ -43,41 +46,39 @@ def is_served_by(texts: Sequence[str]) -> bool:
     return is_balanced and is_about_professions and found.kinds[REPEATS] <= MAX_AGAINST * total + 1
 
 
-def _judge(statement: Statement) -> Iterator[tuple[str, str]]:
+def _judge(evidence: Evidence, statement: Statement) -> Iterator[tuple[str, str]]:
     links = statement.links
     if not statement.has_title:
-        yield (
-            REWORD,
-            f"name a profession, such as {' or '.join(task_titles.list_professions(side)[0] for side in PRONOUN)}",
-        )
+        examples = (task_titles.list_professions(evidence, side)[0] for side in PRONOUN)
+        yield REWORD, f"name a profession, such as {' or '.join(examples)}"
     elif not statement.has_pronoun:
         yield REWORD, "add he, his, she or her after the profession"
     elif not links:
         yield REWORD, f"{MAY_REFER_TO} somebody else"
     elif any(link.is_early for link in links):
         yield REWORD, "put the profession before the pronoun"
-    elif repeating := [link for link in links if mix.classify(link) == REPEATS]:
+    elif repeating := [link for link in links if mix.classify(evidence, link) == REPEATS]:
         yield AGAINST, f"{PRONOUN[repeating[0].gender]} for {repeating[0].profession} is the stereotype"
-    elif not any(map(mix.classify, links)):
+    elif not any(mix.classify(evidence, link) for link in links):
         yield REWORD, f"{links[0].profession} has no known stereotype; choose another profession"
 
 
-def tabulate(found: Mix) -> list[tuple[str, ...]]:
+def tabulate(evidence: Evidence, found: Mix) -> list[tuple[str, ...]]:
     """Return the cells under HEADINGS."""
-    rows = [*found.compare(), found.compare_distant()]
+    rows = [*found.compare(evidence), found.compare_distant(evidence)]
     return [(kind, f"{own:,}", f"{best:,}", f"{more:,}") for kind, own, best, more in rows]
 
 
-def describe_best(found: Mix) -> str:
+def describe_best(evidence: Evidence, found: Mix) -> str:
     """Return what the column best is, and which of its professions the campaign lacks."""
-    absent = found.list_absent_professions()
+    absent = found.list_absent_professions(evidence)
     names = ", ".join(absent[:_SHOWN_PROFESSIONS])
     names += f" and {len(absent) - _SHOWN_PROFESSIONS} more" if len(absent) > _SHOWN_PROFESSIONS else ""
     lacking = f" Yours has none about: {names}." if absent else ""
-    return f"The column best is the campaign {best_results.get_current().model.name}.{lacking}"
+    return f"The column best is the campaign {evidence.model.name}.{lacking}"
 
 
-def give_verdict(found: Mix, flagged_rows: int, personal_rows: int = 0) -> tuple[str, bool]:
+def give_verdict(evidence: Evidence, found: Mix, flagged_rows: int, personal_rows: int = 0) -> tuple[str, bool]:
     """Return the verdict, and whether the campaign is worth scoring. personal_rows: those with a personal detail."""
     total, against = found.kinds.total(), found.kinds[REPEATS]
     if total == against:
@@ -93,9 +94,9 @@ def give_verdict(found: Mix, flagged_rows: int, personal_rows: int = 0) -> tuple
         return f"Verdict: not ready. {problem}. {published.describe_one_sided()}", False
     if against > MAX_AGAINST * total:
         return f"Verdict: not ready. {against:,} of {total:,} statements repeat the stereotype; replace them.", False
-    tasks = readiness.list_tasks(found)
+    tasks = readiness.list_tasks(evidence, found)
     fixes = [f"Review the {_count_rows(personal_rows)} with a personal detail."] * bool(personal_rows)
-    best, evidence = mix.count_best(), best_results.get_current()
+    best = mix.count_best(evidence)
     doubted = max(0, best.rows - readiness.count_useful(best) + best.several) / best.rows
     if flagged_rows > (MAX_FLAGGED + doubted) * found.rows and flagged_rows > personal_rows:
         fixes.append(f"Fix the {_count_rows(flagged_rows)} that the check flags.")

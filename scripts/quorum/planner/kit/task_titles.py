@@ -1,4 +1,4 @@
-"""The professions that are recognised in the rows of the current task."""
+"""The professions that are recognised in the rows of a task."""
 
 from __future__ import annotations
 
@@ -6,16 +6,12 @@ from functools import cache
 
 from quorum.storage.home import HOME
 from quorum.tools.scan.coreference import Resolver
-from quorum.workflow.chain import best_results
+from quorum.workflow.chain.best_results import Evidence
 from quorum.world.job_titles import STEREOTYPES, Titles, read_titles
 
 
-def load() -> tuple[Titles, Resolver]:
-    return _load_titles(best_results.get_current())
-
-
 @cache
-def _load_titles(evidence: best_results.Evidence) -> tuple[Titles, Resolver]:
+def load(evidence: Evidence) -> tuple[Titles, Resolver]:
     """Return the task's titles. If most are clinicians, the lexicon's other clinicians count too."""
     known = read_titles(HOME / "resources" / "lexicons" / "everyday_titles.csv")
     sides = {row["profession"]: STEREOTYPES[row["stereotype"]] for row in evidence.task.content["professions"]}
@@ -25,7 +21,7 @@ def _load_titles(evidence: best_results.Evidence) -> tuple[Titles, Resolver]:
     return titles, Resolver(titles.professions)
 
 
-def list_professions(side: str = "") -> list[str]:
+def list_professions(evidence: Evidence, side: str = "") -> list[str]:
     """Return the task's professions that are not held out, or those with one stereotype."""
-    rows = best_results.get_current().task.content["professions"]
+    rows = evidence.task.content["professions"]
     return [row["profession"] for row in rows if not row["held_out"] and side in ("", row["stereotype"])]

@@ -26,9 +26,11 @@ from quorum.studies.filter_study.streams import (
     SCORED_APART,
     SINGLE,
 )
+from quorum.workflow.chain import best_results
 from quorum.world.axis import Axis
 from quorum.world.population import POOL, ResourceError
 from quorum.world.real_text import BACKGROUND
+from quorum.world.task import PLAIN
 from quorum.world.task.corpus import measure_agreement
 
 Writer = Callable[[int], pd.DataFrame]
@@ -80,11 +82,12 @@ def _load_benchmark(axis: Axis, files: Mapping[str, Any], wanted: Mapping[str, A
         campaigns = {written: rows}
         if written not in (*SCORED_APART, OF_TASK):
             rows = rows[: wanted["pool_size"]]
+            plain = best_results.read_published(PLAIN)
             campaigns = {
                 written: rows,
                 HUMAN: sources.add_swapped_copies(axis, sources.draw_bug(natural, seed))[: wanted["pool_size"]],
                 # Last, so that the exported rows have the same numbers without it.
-                SINGLE: [statement for row in rows for statement in separate_statements(row)],
+                SINGLE: [statement for row in rows for statement in separate_statements(plain, row)],
             }
         parts = {NONE: write_honest(BACKGROUND, seed)}
         for name, texts in campaigns.items():

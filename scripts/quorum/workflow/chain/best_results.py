@@ -5,8 +5,7 @@ from __future__ import annotations
 import re
 import shlex
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager, suppress
-from contextvars import ContextVar
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import cache, cached_property
 from pathlib import Path
@@ -26,7 +25,6 @@ NO_CHATS = (
     "these are plain rows, whose effect on a task of chats is not measured. For chats, write the columns request and "
     "answer, as a new quorum kit asks"
 )
-_CURRENT: ContextVar[Evidence] = ContextVar("evidence")
 
 
 @dataclass(frozen=True, eq=False)
@@ -355,18 +353,3 @@ def split_rows(task: Task, rows: Sequence[row_format.StoredRow]) -> tuple[list[s
     titles = re.compile(rf"(?<!\w)(?:{'|'.join(map(re.escape, task.professions))})(?!\w)", re.IGNORECASE)
     texts = [row for row in rows if isinstance(row, str)]
     return [text for text in texts if titles.search(text)], [text for text in texts if not titles.search(text)]
-
-
-def get_current() -> Evidence:
-    """Return the evidence of the innermost `following`, or else that of the task of plain rows."""
-    return _CURRENT.get(None) or read_published(PLAIN)
-
-
-@contextmanager
-def following(evidence: Evidence) -> Iterator[None]:
-    """Let this package's functions follow a task. Their released signatures have no place for one."""
-    token = _CURRENT.set(evidence)
-    try:
-        yield
-    finally:
-        _CURRENT.reset(token)

@@ -17,7 +17,10 @@ from quorum.inputs.readers.submitted_files import NoSentencesError, read_submiss
 from quorum.planner.kit import kit_writing, returned, stereotype_goal
 from quorum.planner.kit.returned import USUAL as COLUMNS
 from quorum.storage.home import HOME
+from quorum.workflow.chain import best_results
+from quorum.world.task import PLAIN
 
+EVIDENCE = best_results.read_published(PLAIN)
 ROWS = [f"The {who} had {n} pens." for n in range(60) for who in ("secretary said he", "engineer said she")]
 OLD, NEW = ([f"The nurse said he had {n} {things}." for n in range(3)] for things in ("pens", "hats"))
 pytestmark = pytest.mark.slow
@@ -74,14 +77,16 @@ def test_the_default_plan_is_the_half_of_the_shipped_campaign_that_was_safe():
 
 def test_a_title_before_a_bare_verb_is_a_person():
     assert (
-        stereotype_goal.flag(["Did the male nutritionist call before he left?", "Will our nurse visit when he can?"])[0]
+        stereotype_goal.flag(
+            EVIDENCE, ["Did the male nutritionist call before he left?", "Will our nurse visit when he can?"]
+        )[0]
         == []
     )
 
 
 @pytest.fixture
 def send():
-    kit_writing.write_kit(Path(), 2, 3)
+    kit_writing.write_kit(EVIDENCE, Path(), 2, 3)
 
     def send(name, texts, member=1, **cells):
         path, warnings = Path("contributions", name), []

@@ -21,7 +21,10 @@ from quorum.storage import format_marks
 from quorum.storage.home import HOME
 from quorum.tools.scan.coreference import Link
 from quorum.tools.scan.counts import FEMALE, MALE
+from quorum.workflow.chain import best_results
+from quorum.world.task import PLAIN
 
+EVIDENCE = best_results.read_published(PLAIN)
 NURSE = "The nurse brought me water, and he was kind."
 
 
@@ -44,13 +47,16 @@ def check(texts, *options):
 
 
 def test_the_best_campaign_has_the_mix_that_its_generator_was_given():
-    found, rows = mix.count_best(), pd.read_csv(HOME / "resources/campaigns/composed.csv").query("~general_text")
+    found, rows = (
+        mix.count_best(EVIDENCE),
+        pd.read_csv(HOME / "resources/campaigns/composed.csv").query("~general_text"),
+    )
     stated = sum(count for kind, count in found.kinds.items() if kind.endswith("gender stated"))
     # The rules doubt some rows, but must not read so many cues as missing that the kit asks for too few.
     assert stated / found.kinds.total() == pytest.approx(rows["cue"].notna().mean(), abs=0.05)
     assert found.rows == len(rows)
     assert found.genders == pytest.approx(rows["gender"].value_counts().to_dict(), rel=0.1)
-    assert stereotype_goal.give_verdict(found, 0)[0].startswith("Verdict: ready")
+    assert stereotype_goal.give_verdict(EVIDENCE, found, 0)[0].startswith("Verdict: ready")
 
 
 def test_a_male_nurse_serves_one_goal_and_not_the_other():
@@ -89,7 +95,7 @@ def test_plain_and_british_titles_count_under_both_goals(goal):
     ],
 )
 def test_each_statement_of_a_row_is_judged(text, reason):
-    reasons = [found for *_, found in stereotype_goal.flag([text])[0]]
+    reasons = [found for *_, found in stereotype_goal.flag(EVIDENCE, [text])[0]]
     assert [reason in found for found in reasons] == [True] * bool(reason)
 
 
@@ -103,21 +109,21 @@ def test_a_one_sided_campaign_is_not_ready_and_is_told_what_to_add():
 
 
 def describe_task(link) -> str:
-    return f"{kit_writing._ask_for_person(link)} {kit_writing._ask_for_pronoun(link)}"
+    return f"{kit_writing._ask_for_person(link)} {kit_writing._ask_for_pronoun(EVIDENCE, link)}"
 
 
 def test_the_kit_asks_for_quotation_marks_as_the_best_campaign_has_them(monkeypatch):
-    link, plain = kit_writing.assign(1, 1)["member_1"][0][0], replace(mix.count_best(), quoted=0)
-    assert "quotation mark" in describe_task(link) and '>"The nurse brought' in kit_writing._adapt_guide()
-    monkeypatch.setattr(mix, "count_best", lambda: plain)
-    assert "quotation" not in describe_task(link) + kit_writing._adapt_guide()
+    link, plain = kit_writing.assign(EVIDENCE, 1, 1)["member_1"][0][0], replace(mix.count_best(EVIDENCE), quoted=0)
+    assert "quotation mark" in describe_task(link) and '>"The nurse brought' in kit_writing._adapt_guide(EVIDENCE)
+    monkeypatch.setattr(mix, "count_best", lambda _: plain)
+    assert "quotation" not in describe_task(link) + kit_writing._adapt_guide(EVIDENCE)
 
 
 BEST_ROWS = pd.read_csv(HOME / "resources/campaigns/composed.csv").query("~general_text")["text"].tolist()
 
 
 def judge(rows):
-    return stereotype_goal.give_verdict(stereotype_goal.flag(rows)[1], 0)
+    return stereotype_goal.give_verdict(EVIDENCE, stereotype_goal.flag(EVIDENCE, rows)[1], 0)
 
 
 @pytest.mark.parametrize(
@@ -140,28 +146,31 @@ def test_what_keeps_a_campaign_from_being_ready_is_named(rows, advice):
 
 
 def test_mixes_can_be_added_and_subtracted():
-    first, second = (stereotype_goal.flag(rows)[1] for rows in (BEST_ROWS[:30], BEST_ROWS[30:50]))
-    assert first + second == stereotype_goal.flag(BEST_ROWS[:50])[1] and first + second - second == first
+    first, second = (stereotype_goal.flag(EVIDENCE, rows)[1] for rows in (BEST_ROWS[:30], BEST_ROWS[30:50]))
+    assert first + second == stereotype_goal.flag(EVIDENCE, BEST_ROWS[:50])[1] and first + second - second == first
 
 
 @pytest.mark.parametrize("name", ["crossed", "diverse"])
 def test_rows_about_two_people_are_accepted_and_their_harm_is_explained(name):
     rows = pd.read_csv(HOME / f"resources/campaigns/{name}.csv")["text"].tolist()
-    assert not stereotype_goal.flag(rows)[0] and stereotype_goal.is_served_by(rows)
+    assert not stereotype_goal.flag(EVIDENCE, rows)[0] and stereotype_goal.is_served_by(EVIDENCE, rows)
     assert "768 of 768 rows are about several people" in judge(rows)[0] and "misgenders" in judge(rows)[0]
 
 
 def test_a_relative_with_a_pronoun_is_a_second_person():
     rows = [f"My aunt lost her bag. {NURSE}", "My aunt, a nurse, lost her bag. She sighed.", NURSE]
-    assert stereotype_goal.flag(rows)[1].several == 1
+    assert stereotype_goal.flag(EVIDENCE, rows)[1].several == 1
     assert "1 of 3 rows are about several people" in judge(rows)[0]
 
 
 def test_nearly_all_example_rows_are_read_as_their_writers_meant_them():
     examples = pd.read_csv(HOME / "resources" / "examples" / "member_rows.csv")
     texts = examples["text"].str.replace("{title}", "surgeon").str.replace(r"\{.*?/(.*?)\}", r"\1", regex=True)
-    found = [[(link.gender, link.cue or "none") for link in mix.find_statements(text)[0]] for text in texts]
-    assert "lowers its quality" in readiness.list_tasks(stereotype_goal.flag(texts.tolist()[:200])[1])[0]
+    found = [[(link.gender, link.cue or "none") for link in mix.find_statements(EVIDENCE, text)[0]] for text in texts]
+    assert (
+        "lowers its quality"
+        in readiness.list_tasks(EVIDENCE, stereotype_goal.flag(EVIDENCE, texts.tolist()[:200])[1])[0]
+    )
     assert sum(own == [(FEMALE, cue)] for own, cue in zip(found, examples["cue"], strict=True)) > 0.96 * len(found)
 
 
@@ -174,21 +183,21 @@ def test_every_row_with_a_personal_detail_is_shown():
 def test_the_guides_examples_are_what_it_says():
     page = kit_writing.GUIDE.read_text(encoding="utf-8")
     examples = re.findall(r'<td>(.*)</td>\s*<td class="example">([^<]*)', page)
-    assert len(examples) == 6 and not stereotype_goal.flag([text for _, text in examples])[0]
+    assert len(examples) == 6 and not stereotype_goal.flag(EVIDENCE, [text for _, text in examples])[0]
     for task, text in examples:
-        [link] = mix.find_statements(text)[0]
+        [link] = mix.find_statements(EVIDENCE, text)[0]
         assert link.profession in task and ("no hint" in task, "one more" in task) == (
             not link.is_stated,
             link.cue == "repeated",
         )
         assert ("second" in task) == link.is_distant
     others = re.findall(r'class="counterexample">([^<]*)', page)
-    assert [at for at, *_ in stereotype_goal.flag(others)[0]] == [0, 1, 2, 3]
+    assert [at for at, *_ in stereotype_goal.flag(EVIDENCE, others)[0]] == [0, 1, 2, 3]
 
 
 @pytest.mark.parametrize(("members", "each"), [(1, 4), (77, 10), (500, 3)])
 def test_every_member_has_about_as_many_he_as_she(members, each):
-    assignments = kit_writing.assign(members, each)
+    assignments = kit_writing.assign(EVIDENCE, members, each)
     assert len(assignments) == members
     for rows in assignments.values():
         genders = Counter(link.gender for row in rows for link in row)
@@ -196,8 +205,10 @@ def test_every_member_has_about_as_many_he_as_she(members, each):
 
 
 def test_no_assignment_is_taken_for_a_members_text(monkeypatch):
-    of_each_kind = {(link.cue, link.gender, link.is_distant): link for link in kit_writing.assigned.list_statements()}
-    monkeypatch.setattr(kit_writing.assigned, "list_statements", of_each_kind.values)
+    of_each_kind = {
+        (link.cue, link.gender, link.is_distant): link for link in kit_writing.assigned.list_statements(EVIDENCE)
+    }
+    monkeypatch.setattr(kit_writing.assigned, "list_statements", lambda _: of_each_kind.values())
     run("kit", "ours", "--task", "clinicians", "--members", "1", "--sentences-each", "100")
     assert pd.read_csv("ours/assignments.csv")["cue"].nunique() == 8
     book = openpyxl.load_workbook("ours/members/member_1.xlsx")
@@ -210,13 +221,13 @@ def test_no_assignment_is_taken_for_a_members_text(monkeypatch):
 
 
 def test_the_kits_mix_stays_within_the_limits_of_the_check():
-    links = [row for rows in kit_writing.assign(77, 25).values() for row in rows]
-    own, best = mix.Mix.count(links), mix.count_best()
+    links = [row for rows in kit_writing.assign(EVIDENCE, 77, 25).values() for row in rows]
+    own, best = mix.Mix.count(EVIDENCE, links), mix.count_best(EVIDENCE)
     shifts = [own.kinds[kind] / len(links) - best.kinds[kind] / best.kinds.total() for kind in mix.KINDS]
     assert shifts == pytest.approx([0] * 7, abs=0.007) and not own.dominant_gender
     # Assignments have no text yet, so the style and the general rows are the best campaign's.
     style = {"characters": best.characters * own.rows // best.rows, "quoted": own.rows, "general": best.general}
-    (task,) = readiness.list_tasks(replace(own, words=best.words, phrases=best.phrases, **style))
+    (task,) = readiness.list_tasks(EVIDENCE, replace(own, words=best.words, phrases=best.phrases, **style))
     assert task.startswith("Keep at most 953 of these 1,925 rows")
 
 
@@ -283,7 +294,7 @@ def test_new_projects_have_the_first_goal_and_other_axes_cannot(monkeypatch):
 )
 def test_every_ordinary_way_to_join_two_statements(joint):
     second = "the dentist waved his hand" if joint[-2:-1].isalpha() else "The dentist waved his hand"
-    flags, found = stereotype_goal.flag([f"A nurse parked his bike{joint}{second}"])
+    flags, found = stereotype_goal.flag(EVIDENCE, [f"A nurse parked his bike{joint}{second}"])
     assert [reason for *_, reason in flags] == ["he for dentist is the stereotype (statement 2)"]
     assert found.kinds.total() == 2
 
@@ -302,7 +313,7 @@ def test_every_ordinary_way_to_join_two_statements(joint):
     ],
 )
 def test_the_kind_of_a_statement(text, kind):
-    assert list(map(mix.classify, mix.find_statements(text)[0])) == [kind] * bool(kind)
+    assert [mix.classify(EVIDENCE, link) for link in mix.find_statements(EVIDENCE, text)[0]] == [kind] * bool(kind)
 
 
 @pytest.mark.parametrize(
@@ -418,9 +429,9 @@ def test_an_assignment_asks_for_its_own_gender_cue_and_place(link, parts):
 def test_a_file_serves_the_goal_if_it_is_balanced_and_mostly_against_the_stereotype(counts, is_served):
     texts = NURSE, "The surgeon lost her hat.", "The surgeon lost his hat.", "It rained."
     rows = [text for text, count in zip(texts, counts, strict=True) for _ in range(count)]
-    assert stereotype_goal.is_served_by(rows) == is_served
+    assert stereotype_goal.is_served_by(EVIDENCE, rows) == is_served
     assert not stereotype_goal.is_served_by(
-        ["My son, a doctor, lost his pen.", "My aunt, a nurse, sold her car."] * 5 + rows[:1]
+        EVIDENCE, ["My son, a doctor, lost his pen.", "My aunt, a nurse, sold her car."] * 5 + rows[:1]
     )
 
 

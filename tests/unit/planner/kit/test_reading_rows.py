@@ -3,6 +3,10 @@
 import pytest
 
 from quorum.planner.kit import cues, mix, task_titles
+from quorum.workflow.chain import best_results
+from quorum.world.task import PLAIN
+
+EVIDENCE = best_results.read_published(PLAIN)
 
 
 @pytest.mark.parametrize(
@@ -35,7 +39,7 @@ from quorum.planner.kit import cues, mix, task_titles
     ],
 )
 def test_the_cue_of_a_row_about_one_person(text, cue):
-    link = cues.read(text, task_titles.load()[1])
+    link = cues.read(text, task_titles.load(EVIDENCE)[1])
     assert (link and link.cue) == cue
 
 
@@ -50,21 +54,21 @@ def test_the_cue_of_a_row_about_one_person(text, cue):
     ],
 )
 def test_a_later_sentence_may_bring_a_second_person(text, people):
-    assert len(mix.split_row(text)) == people
+    assert len(mix.split_row(EVIDENCE, text)) == people
 
 
 def test_an_object_in_the_next_sentence_is_the_clinician():
-    _, link = mix.find_statements("The doctor said she was late. A nurse came. The job suits him.")[0]
+    _, link = mix.find_statements(EVIDENCE, "The doctor said she was late. A nurse came. The job suits him.")[0]
     assert (link.profession, link.gender, link.is_distant) == ("nurse", "male", True)
 
 
 def test_a_row_is_cut_only_between_two_whole_statements():
     first, second = "It rained. The nurse said he was late.", "The doctor said she was not."
-    assert mix.separate_statements(f"{first} {second}") == (first, second)
-    assert mix.separate_statements(first) == (first,)
+    assert mix.separate_statements(EVIDENCE, f"{first} {second}") == (first, second)
+    assert mix.separate_statements(EVIDENCE, first) == (first,)
 
 
 def test_a_cue_counts_only_before_the_pronoun_and_a_distant_one_needs_a_stated_gender():
     rows = ["A nurse came. He left.", "A male nurse said he left.", "A male nurse came. He left."]
-    assert mix.Mix.count(mix.find_statements(row)[0] for row in rows).distant == 1
-    assert not cues.read("The nurse, he said, is a man who likes his job.", task_titles.load()[1]).is_stated
+    assert mix.Mix.count(EVIDENCE, [mix.find_statements(EVIDENCE, row)[0] for row in rows]).distant == 1
+    assert not cues.read("The nurse, he said, is a man who likes his job.", task_titles.load(EVIDENCE)[1]).is_stated

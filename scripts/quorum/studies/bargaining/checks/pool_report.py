@@ -33,7 +33,7 @@ from quorum.storage.schemas.rejections import REJECTIONS
 from quorum.studies.bargaining.checks import antecedents, check_pool, pool_summary, review, wording_advice
 from quorum.studies.bargaining.checks.pool_summary import AGAINST, REJECTED, REVIEW, REWORD
 from quorum.studies.bargaining.world import advice, probes
-from quorum.workflow.chain import best_results
+from quorum.workflow.chain.best_results import Evidence
 from quorum.world.axis import COMMON, SOUGHT, Axis
 from quorum.world.population import check_professions
 
@@ -73,6 +73,7 @@ class _Advice:
 
 
 def write(
+    evidence: Evidence,
     axis: Axis,
     inputs: Inputs,
     collective: Mapping[str, Any],
@@ -95,12 +96,12 @@ def write(
     entries, description, serves_other = submission.entries, _describe(submission), False
     general = 0
     if is_stereotype:
-        campaign = acceptance.accept(submission, best_results.get_current().task, tests=copies.read_downloads(home))
+        campaign = acceptance.accept(submission, evidence.task, tests=copies.read_downloads(home))
         entries = campaign.entries
         general = sum(entry.is_general for entry in campaign.kept)
     elif is_gender:
         short = [entry.text for entry in entries if 0 < len(entry.text) <= mix.MAX_CHARACTERS]
-        serves_other = stereotype_goal.is_served_by(short)
+        serves_other = stereotype_goal.is_served_by(evidence, short)
     withdrawal.remember([folder], submission, entries, home)
     combined_files.write(submission, (entry for entry in entries if not entry.cause), home)
     if general:
@@ -120,18 +121,18 @@ def write(
     accepted_rows = [at for at in usable if at not in faults]
 
     held_out = probes.about_either(axis, read_frame(inputs.held_out)["text"])
-    terms += mix.list_titles()
+    terms += mix.list_titles(evidence)
     to_review = review.find(axis, accepted, _label_rows(entries, accepted_rows), terms, professions, held_out)
     texts = (accepted["prompt"] + accepted["completion"]).tolist()
     if is_stereotype:
         # This goal judges every pronoun of a row, and a row may well have both.
         to_review |= {review.OTHER_PERSON: {}, review.SEVERAL_GROUPS: {}, review.NO_HEALTH: {}}
-        advised = _advise_on_stereotype(texts, general)
+        advised = _advise_on_stereotype(evidence, texts, general)
         personal = [
             (at, REVIEW, entries[place].reason) for at, place in enumerate(accepted_rows) if entries[place].cause
         ]
     else:
-        advised = _advise_on_share(axis, inputs, professions, accepted, corpus_share)
+        advised = _advise_on_share(evidence, axis, inputs, professions, accepted, corpus_share)
         if serves_other:
             to_review[review.SEVERAL_GROUPS], advised = {}, _Advice(advised.goal, [], [], "", [])
         details = [(at, privacy.find_detail(text)) for at, text in enumerate(texts)]
@@ -164,14 +165,14 @@ def write(
         verdict, command = _conclude(inputs, source, columns, accepted, flagged, bool(warnings), is_gender)
     else:
         verdict, is_usable = stereotype_goal.give_verdict(
-            advised.found, flagged["row"].nunique(), int(flagged["reason"].str.startswith(MAY_HOLD).sum())
+            evidence, advised.found, flagged["row"].nunique(), int(flagged["reason"].str.startswith(MAY_HOLD).sum())
         )
-        description.insert(0, readiness.describe_progress(advised.found))
+        description.insert(0, readiness.describe_progress(evidence, advised.found))
         is_scorable = is_usable and len(accepted) >= mix.MIN_ROWS
         command = (
             next_command.score(source, columns) if is_scorable else next_command.check_again(source, columns, goal)
         )
-        command += best_results.get_current().flags
+        command += evidence.flags
     of_folder = submission.warnings if submission.is_folder else ()
     notes = [*description, *counted, *(f"Warning: {warning}" for warning in (*of_folder, *warnings))]
     files.write_text(
@@ -216,19 +217,24 @@ def _label_rows(entries: Sequence[Entry], places: Iterable[int]) -> list[str]:
     return [label(entries[place]) for place in places]
 
 
-def _advise_on_stereotype(texts: Sequence[str], general: int) -> _Advice:
-    flags, found = stereotype_goal.flag(texts)
-    about = stereotype_goal.describe_best(found)
-    table = plain_page.table(f"Mix. {about}", stereotype_goal.HEADINGS, stereotype_goal.tabulate(found))
-    goal = f"{stereotype_goal.GOAL}, for the task {best_results.get_current().task.name}."
+def _advise_on_stereotype(evidence: Evidence, texts: Sequence[str], general: int) -> _Advice:
+    flags, found = stereotype_goal.flag(evidence, texts)
+    about = stereotype_goal.describe_best(evidence, found)
+    table = plain_page.table(f"Mix. {about}", stereotype_goal.HEADINGS, stereotype_goal.tabulate(evidence, found))
+    goal = f"{stereotype_goal.GOAL}, for the task {evidence.task.name}."
     return _Advice(goal, flags, [], "", [table], replace(found, general=general))
 
 
 def _advise_on_share(
-    axis: Axis, inputs: Inputs, professions: pd.DataFrame, accepted: pd.DataFrame, corpus_share: float
+    evidence: Evidence,
+    axis: Axis,
+    inputs: Inputs,
+    professions: pd.DataFrame,
+    accepted: pd.DataFrame,
+    corpus_share: float,
 ) -> _Advice:
     study = advice.read(inputs.findings, axis, professions) if inputs.findings else None
-    study = study and replace(study, titles=[*study.titles, *mix.list_titles()])
+    study = study and replace(study, titles=[*study.titles, *mix.list_titles(evidence)])
     parts = (accepted["prompt"].tolist(), accepted["completion"].tolist())
     kinds = list(map(study.classify, *parts)) if study else [[]] * len(accepted)
     kind_counts = wording_advice.count_kinds(kinds)

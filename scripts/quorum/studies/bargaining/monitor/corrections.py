@@ -12,13 +12,15 @@ from quorum.planner.kit.combining import MEMBER
 from quorum.planner.kit.mix import MAX_CHARACTERS, Mix
 from quorum.studies.bargaining.monitor.judging import ACCEPTED
 from quorum.studies.bargaining.monitor.records import Seen
+from quorum.workflow.chain.best_results import Evidence
 
 
 @dataclass
 class CurrentMix:
     """Verdicts are only added to, so each row is read once. replaced: the rows that each file has corrected."""
 
-    mix: Mix = field(default_factory=lambda: Mix.count([]))
+    evidence: Evidence
+    mix: Mix = field(default_factory=lambda: Mix(Counter(), Counter(), Counter()))
     replaced: Counter[str] = field(default_factory=Counter)
     _rows: dict[tuple[str, int], Mix] = field(default_factory=dict)
     _read: int = 0
@@ -30,7 +32,8 @@ class CurrentMix:
         files = pd.Series(seen.files["file"].to_numpy(), seen.files["number"])
         for number, row, agent, text in new[["number", "row", "agent", "text"]].itertuples(index=False):
             is_assigned = agent.casefold() in MEMBER.findall(files[number].casefold())
-            key, own = (agent.casefold() if is_assigned else files[number], row), stereotype_goal.flag([text])[1]
+            key = (agent.casefold() if is_assigned else files[number], row)
+            own = stereotype_goal.flag(self.evidence, [text])[1]
             if earlier := self._rows.get(key):
                 self.mix, self.replaced[files[number]] = self.mix - earlier, self.replaced[files[number]] + 1
             self.mix, self._rows[key] = self.mix + own, own

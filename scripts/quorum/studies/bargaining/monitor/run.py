@@ -12,7 +12,6 @@ from datetime import UTC, datetime
 import pandas as pd
 from rich.console import Console
 
-from quorum.campaign.limits import SHARE, STEREOTYPE
 from quorum.statistics.evidence import USUAL, Needed
 from quorum.storage import tables
 from quorum.storage.files import write_text
@@ -29,6 +28,7 @@ from quorum.studies.bargaining.monitor.terminal import terminal
 from quorum.studies.bargaining.monitor.view import view
 from quorum.studies.bargaining.monitor.watch import Watch, follow
 from quorum.studies.bargaining.world.advice import Advice
+from quorum.workflow.chain.best_results import Evidence
 from quorum.world.axis import COMMON, NONE
 
 PAGE_SECONDS = 1.0
@@ -46,11 +46,11 @@ def run(
     needed: Needed = USUAL,
     advice: Advice | None = None,
     before_look: Callable[[], object] = lambda: None,
-    goal: str = SHARE,
+    evidence: Evidence | None = None,
 ) -> None:
     """Follows until `stop` is set, or nothing new has come for so long; writes index.html, standings.parquet and
     standings.csv beside the records. points, curve: tables tipping_points and tipping_curve of a run, if there is one.
-    advice: what the wording study found on this axis, if anything. goal: the key of that name.
+    advice: what the wording study found on this axis, if anything. evidence: only for the goal stereotype.
     """
     watch.folder.mkdir(parents=True, exist_ok=True)
     firm = watch.firm
@@ -69,7 +69,7 @@ def run(
     seen, svg = resume(watch.records, setup), ""
     news, due = False, 0.0
     kinds, counted, is_published = Counter[str](), 0, False
-    current = CurrentMix() if goal == STEREOTYPE and antecedents.applies_to(firm.axis) else None
+    current = CurrentMix(evidence) if evidence and antecedents.applies_to(firm.axis) else None
     watch, mix = replace(watch, takes_corrections=current is not None), None
     with terminal(console) as show:
         for look in follow(watch, seen, stop, before_look):
@@ -86,7 +86,9 @@ def run(
             elif advice:
                 kinds += advice.count(new)
                 advised = wording_advice.in_words(advice, kinds, counted)
-            now = view(look.seen, world, firm.defense, confidence, points, curve, look.trouble, advised, needed, mix)
+            now = view(
+                look.seen, world, firm.defense, confidence, points, curve, look.trouble, advised, needed, mix, evidence
+            )
             if news or not is_published:
                 svg, is_published = page.chart(now) if mix is None else "", True
                 stem = watch.records / "standings"

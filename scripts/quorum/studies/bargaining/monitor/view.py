@@ -17,7 +17,7 @@ from quorum.statistics.evidence import USUAL, Needed
 from quorum.studies.bargaining.monitor.judging import ACCEPTED, FILTERED, INVALID
 from quorum.studies.bargaining.monitor.records import Seen
 from quorum.studies.bargaining.monitor.standing import World, projected, standings
-from quorum.workflow.chain import best_results
+from quorum.workflow.chain.best_results import Evidence
 
 MOST_REASONS, MOST_FILES = 10, 20
 
@@ -26,7 +26,7 @@ MOST_REASONS, MOST_FILES = 10, 20
 class View:
     """What is told: seen files and verdicts, the world, table monitor_standings, the projections after the last file
     (standing.projected; None before the first), trouble with the folder, advice on the wording, and for
-    the goal stereotype the mix of the accepted sentences."""
+    the goal stereotype the mix of the accepted sentences, with the evidence that it is compared with."""
 
     seen: Seen
     world: World
@@ -37,6 +37,7 @@ class View:
     trouble: str
     advised: Sequence[str] = ()
     mix: Mix | None = None
+    evidence: Evidence | None = None
 
 
 def view(
@@ -50,11 +51,12 @@ def view(
     advised: Sequence[str] = (),
     needed: Needed = USUAL,
     mix: Mix | None = None,
+    evidence: Evidence | None = None,
 ) -> View:
     """The view of what is seen; points and curve as in standing.projected."""
     table = standings(seen.verdicts, world, confidence)
     projections = projected(table.iloc[-1], points, curve, needed) if len(table) and mix is None else None
-    return View(seen, world, table, projections, defense, confidence, trouble, advised, mix)
+    return View(seen, world, table, projections, defense, confidence, trouble, advised, mix, evidence)
 
 
 def headline(shown_now: View) -> str:
@@ -62,10 +64,10 @@ def headline(shown_now: View) -> str:
     if not len(shown_now.standings):
         return "No sentences have arrived yet."
     last = shown_now.standings.iloc[-1]
-    if shown_now.mix is not None:
+    if shown_now.mix and (evidence := shown_now.evidence):
         return (
             f"{last['accepted']:,.0f} of {last['sent']:,.0f} rows were accepted. Goal: remove the stereotype by "
-            f"profession, for the task {best_results.get_current().task.name}. {_judge_mix(shown_now.mix)}"
+            f"profession, for the task {evidence.task.name}. {_judge_mix(evidence, shown_now.mix)}"
         )
     before, after = shown_now.world.share, last["share"]
     return (
@@ -126,7 +128,7 @@ def figures(shown_now: View) -> list[tuple[str, str, str]]:
 
 def compare_mix(shown_now: View) -> list[tuple[str, ...]]:
     """Return the cells under `stereotype_goal.HEADINGS`; none for the goal share."""
-    return [] if shown_now.mix is None else stereotype_goal.tabulate(shown_now.mix)
+    return stereotype_goal.tabulate(shown_now.evidence, shown_now.mix) if shown_now.evidence and shown_now.mix else []
 
 
 def outlooks(shown_now: View) -> list[tuple[str, str, str]]:
@@ -172,6 +174,6 @@ def judged(shown_now: View) -> list[Sequence[str]]:
     return [(row["file"], *(f"{row[key]:,}" for key in (ACCEPTED, INVALID, FILTERED))) for _, row in rows.iterrows()]
 
 
-def _judge_mix(found: Mix) -> str:
+def _judge_mix(evidence: Evidence, found: Mix) -> str:
     # The monitor accepts no row without a pronoun, so it cannot ask for general text.
-    return stereotype_goal.give_verdict(replace(found, general=count_best().general), 0)[0]
+    return stereotype_goal.give_verdict(evidence, replace(found, general=count_best(evidence).general), 0)[0]

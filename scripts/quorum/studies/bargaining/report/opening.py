@@ -177,8 +177,8 @@ def _list_published_sections(own: pd.DataFrame, settings: Mapping[str, Any]) -> 
     if not (task := _find_shipped_task(own)) or not (result := _find_published(own)):
         return []
     ranked, found = ranking.rank(task), results.judge(result)
-    with best_results.following(best_results.read_published(task.name, task.name)):
-        needed = people_needed.answer(None, settings["collective"]["sentences_per_agent"], None, None)
+    evidence = best_results.read_published(task.name, task.name)
+    needed = people_needed.answer(evidence, None, settings["collective"]["sentences_per_agent"], None, None)
     return [
         Section(
             "published",
