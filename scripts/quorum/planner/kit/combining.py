@@ -209,7 +209,7 @@ def _keep_newest(rows: pd.DataFrame, warn: Callable[[str], None]) -> pd.DataFram
             "one of them"
         )
     # A fault needs no attention once a later file has corrected it.
-    is_later = replaced["modified"] >= replaced["newest"].map(rows.groupby("file")["modified"].first())
+    is_later = (answers["modified"] >= answers.groupby(["agent", "key"])["modified"].transform("last"))[replaced.index]
     for entry, other in replaced.loc[is_later, ["entry", "newest"]].itertuples(index=False):
         if entry.cause:
             warn(f"{entry.file}: row {entry.row} is unusable ({entry.reason}), so the text of {other} counts there")
