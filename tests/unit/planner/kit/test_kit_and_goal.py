@@ -257,7 +257,7 @@ def test_an_unchanged_folder_is_not_combined_again():
     for _ in range(2):
         combined_files.write(combining.read(Path("in"), COLUMNS), (), Path())
         times.append(combined_files.COMBINED.stat().st_mtime_ns)
-    assert times[0] == times[1] and pd.read_json("all.jsonl", lines=True)["agent"].tolist() == ["ana.csv"]
+    assert times[0] == times[1] and pd.read_json(combined_files.COMBINED, lines=True)["agent"].tolist() == ["ana.csv"]
 
 
 def test_new_projects_have_the_first_goal_and_other_axes_cannot(monkeypatch):
