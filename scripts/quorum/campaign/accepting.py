@@ -12,6 +12,7 @@ from quorum.campaign import submissions
 from quorum.campaign.entries import Cause, Entry
 from quorum.campaign.limits import MAX_CHARACTERS
 from quorum.inputs.readers.foreign import is_missing, shown
+from quorum.inputs.readers.kit_sheets import GENERAL_HEADINGS as GENERAL_HEADINGS
 from quorum.inputs.readers.submitted_files import FILE_ROW, SubmissionError
 from quorum.storage.home import HOME
 from quorum.world import text_checks
@@ -19,7 +20,6 @@ from quorum.world.axis import read_axis
 
 AXIS = HOME / "resources" / "axes" / "gender" / "axis.yaml"
 GENERAL, MAX_GENERAL_CHARACTERS = "general_text", 1_000
-GENERAL_HEADINGS = (GENERAL, "general text", "general-text")
 # A spreadsheet program writes true and false in its user's language.
 _TRUE = ("true", "yes", "y", "1", "x", "\u2713", "wahr", "vrai", "verdadero", "verdadeiro", "vero", "waar", "prawda")
 _FALSE = ("false", "no", "n", "0", "", "falsch", "faux", "falso", "onwaar", "fa\u0142sz")

@@ -15,10 +15,10 @@ from quorum.campaign.row_format import GivenRow
 from quorum.inputs.readers.foreign import is_missing, shown
 from quorum.inputs.readers.kit_rows import ASSIGNMENT, INVENTED
 from quorum.inputs.readers.submitted_files import FILE_ROW, SubmissionError, read_submission
-from quorum.inputs.readers.text_column import find_text_column
+from quorum.inputs.readers.text_column import choose_text_column
 from quorum.world import text_checks
 
-_USUAL: dict[str, Any] = {"text": "text", "agent": "agent", "sheet": "", "header_row": 0}
+USUAL: dict[str, Any] = {"text": "text", "agent": "agent", "sheet": "", "header_row": 0}
 
 
 def read(path: Path, columns: Mapping[str, Any], max_chats: int | None = None) -> Submission:
@@ -30,17 +30,27 @@ def read(path: Path, columns: Mapping[str, Any], max_chats: int | None = None) -
     if table.has_chats:
         require_size(path, len(table.records), max_chats)
         return _convert(table, columns)
-    chosen = _USUAL | campaign_table.drop_options(columns)
-    is_named = chosen["text"] != "text" or columns.get("is_plain")
-    if not is_named and not any("text" in record for _, record in table.records):
-        chosen["text"] = find_text_column(path, chosen["sheet"], chosen["header_row"]) or "text"
-    warnings: list[str] = []
-    campaign_table.review_plain(table, chosen["text"], warnings.append)
-    # The table's records lack what only this reader knows: text files, a kit's sheet, and the limits on a file's size.
-    rows = read_submission(path, **chosen, with_file_rows=True, with_marks=True, optional=accepting.GENERAL_HEADINGS)
-    warnings += [f"{path}: {warning}" for warning in rows.attrs["warnings"]]
+    chosen = USUAL | campaign_table.drop_options(columns)
+    if not table.is_named:
+        chosen["text"] = choose_text_column(table.parsed, chosen["header_row"]) or "text"
+    rows, warnings = select_plain(table, chosen)
     submissions.warn_of_senders(rows["agent"], path, warnings.append)
     return Submission(path, tuple(list_plain(path, rows)), False, chosen, tuple(warnings), tuple(rows.attrs["read"]))
+
+
+def select_plain(table: Table, columns: Mapping[str, Any]) -> tuple[pd.DataFrame, list[str]]:
+    """Return `read_submission` of a table without chats, and the warnings. Raises SubmissionError."""
+    warnings: list[str] = []
+    try:
+        rows = read_submission(
+            table.parsed, **columns, with_file_rows=True, with_marks=True, optional=accepting.GENERAL_HEADINGS
+        )
+    except SubmissionError:
+        campaign_table.review_plain(table, columns["text"], warnings.append)  # It may know the cause better.
+        raise
+    if not rows.attrs["is_assigned"]:  # The reader of a kit's sheet accounts for its other columns.
+        campaign_table.review_plain(table, columns["text"], warnings.append)
+    return rows, warnings + [f"{table.path}: {warning}" for warning in rows.attrs["warnings"]]
 
 
 def from_rows(rows: Sequence[GivenRow], label: str = "rows") -> Submission:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 import shlex
 from collections.abc import Callable, Mapping, Sequence
+from copy import deepcopy
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -20,14 +21,15 @@ from quorum.inputs.readers import (
     message_lists,
     record_stream,
     several_chats,
+    shards,
 )
 from quorum.inputs.readers.foreign import is_missing
-from quorum.inputs.readers.kit_sheets import TASKS
-from quorum.inputs.readers.limits import UncalculatedFormulaError
+from quorum.inputs.readers.header import SAMPLE_ROWS
+from quorum.inputs.readers.kit_sheets import GENERAL_HEADINGS, TASKS
 from quorum.inputs.readers.prose import is_prose
-from quorum.inputs.readers.reading import Reading, Selection, list_names, quote
+from quorum.inputs.readers.reading import Selection, list_names, quote
 from quorum.inputs.readers.submitted_files import NoSentencesError, SubmissionError
-from quorum.inputs.readers.text_column import find_text_column
+from quorum.inputs.readers.user_file import Parsed, UnreadableError, UserFile, named_errors, split_headings
 from quorum.storage.plain import escaped
 
 REQUEST, ANSWER, ASSIGNMENT = "request", "answer", "assignment"
@@ -37,7 +39,7 @@ OPTIONS = {REQUEST: "", ANSWER: "", "is_plain": False}
 LIKE_REQUEST = re.compile(r"request|prompt|question|instruction|query|\bask|^user$")
 LIKE_ANSWER = re.compile(r"answer|response|reply|output|completion")
 _CONTRIBUTORS = ("agent", "contributor")
-_HALVES = (REQUEST, ANSWER, "prompt", "instruction", "completion")
+_REQUESTS = (REQUEST, "prompt", "instruction")
 _INVENTED = re.compile(r"invented\W*(?:\(.*\))?|(?:is|was) (?:\w+ ){1,2}invented\W*")
 _SAMPLE = 200
 
@@ -46,8 +48,8 @@ _SAMPLE = 200
 class Table:
     """A file's records, one for each chat or text.
 
-    agent: the heading of the contributors. is_empty: the file is a spreadsheet with nothing below its header.
-    is_named: the user has named the columns to read.
+    agent: the heading of the contributors. is_named: the user has named the columns to read.
+    parsed: the file as its parser returned it, from which plain rows are taken.
     """
 
     path: Path
@@ -55,8 +57,8 @@ class Table:
     has_chats: bool = False
     warnings: list[str] = field(default_factory=list)
     agent: str = "agent"
-    is_empty: bool = False
     is_named: bool = False
+    parsed: Parsed = field(default_factory=lambda: Parsed(Path()))
 
     def list_contributors(self) -> dict[int, str | None]:
         """Return the contributor of each row, in the first of their spellings."""
@@ -115,21 +117,23 @@ def _has_chat(record: record_stream.Record) -> bool:
     return chat_rows.is_chat(record) or is_of_kit(record)
 
 
-def load(path: str | Path, columns: Mapping[str, Any]) -> Table:
-    """Return a file's records. Raises ValueError if they seem to be chats, and cannot be read as such.
+def load(file: str | Path | UserFile, columns: Mapping[str, Any]) -> Table:
+    """Return a file's records. Raises SubmissionError if it cannot be parsed, or its chats' columns are ambiguous.
 
     columns: text, agent, sheet and header_row as for plain rows, and the OPTIONS. With another column of texts than
-    text, the rows are plain. The reader of plain rows explains any other fault, and the table is then empty.
+    text, the rows are plain.
     """
+    file = file if isinstance(file, UserFile) else UserFile(Path(file))
+    path = file.path
     named = {part: record_stream.fold(columns[part]) for part in (REQUEST, ANSWER) if columns.get(part)}
     text = record_stream.fold(columns.get("text") or "text")
-    table = Table(Path(path), agent=record_stream.fold(columns.get("agent") or "agent"))
+    table = Table(path, agent=record_stream.fold(columns.get("agent") or "agent"))
     table.is_named = bool(named or columns.get("is_plain")) or text != "text"
     headings = [named[REQUEST]] if named else [text] if text != "text" else [text, REQUEST, "prompt", "messages"]
-    readings = _read_records(table, headings, columns, is_named=bool(named))
-    table.is_empty = bool(readings) and not table.records and bool(readings[0].header_row)
-    table.records = [(number, chat_tables.flatten_annotations(record)) for number, record in table.records]
+    table.parsed, records = _parse(file, headings, columns)
+    table.records = [(number, chat_tables.flatten_annotations(record)) for number, record in records]
     if named:
+        check_cells(table)
         _rename(table, named)
     if columns.get("is_plain"):
         table.has_chats = text == "text" and any(_has_chat(record) for _, record in table.records)
@@ -138,7 +142,7 @@ def load(path: str | Path, columns: Mapping[str, Any]) -> Table:
     if table.has_chats:
         if table.agent not in _CONTRIBUTORS and not any(table.agent in record for _, record in table.records):
             raise SubmissionError(f"{path}: has nothing in the column {quote(table.agent)}; correct --agent")
-        table.warnings += [warning for reading in readings for warning in reading.warnings]
+        table.warnings += check_cells(table)
     return table
 
 
@@ -150,32 +154,56 @@ def from_rows(rows: Sequence[GivenRow], path: Path = Path("rows")) -> Table:
     return table
 
 
-def _read_records(table: Table, headings: Sequence[str], columns: Mapping[str, Any], is_named: bool) -> list[Reading]:
-    """Fill the table, and return a spreadsheet's account. Its sheet and header are those with the first heading."""
-    sheet, header_row = columns.get("sheet") or "", columns.get("header_row") or 0
-    readings, errors = list[Reading](), []
+def check_cells(table: Table) -> list[str]:
+    """Return the warnings on a file of which all columns count. Raises SubmissionError for an uncalculated formula."""
+    reading = deepcopy(table.parsed.reading)
+    if (sheet := table.parsed.table) and sheet.check_cells:
+        with named_errors(table.path):
+            sheet.check_cells(Selection(), reading)
+    return reading.warnings
+
+
+def _parse(file: UserFile, headings: Sequence[str], columns: Mapping[str, Any]) -> tuple[Parsed, chat_tables.Numbered]:
+    """Return the file and its records. A spreadsheet's sheet and header have the first heading that occurs."""
+    text = columns.get("text") or "text"
+    others = (columns.get("agent") or "agent", *GENERAL_HEADINGS)
+    first: tuple[Parsed, chat_tables.Numbered] | None = None
+    errors = []
     for heading in headings:
-        records, attempt = chat_tables.Numbered(), list[Reading]()
-        selection = Selection(sheet, header_row, [heading], file_name=table.path.name)
+        if first and not _may_be_elsewhere(first[0], heading):
+            continue
+        selection = Selection(columns.get("sheet") or "", columns.get("header_row") or 0, (heading, *others))
         try:
-            records.extend(record_stream.stream_records(table.path, attempt, selection))
-        except (ValueError, OSError) as error:
-            is_elsewhere = heading != headings[0] and getattr(error.__cause__, "likely_sheets", None)
-            has_chats = len(headings) > 1 and any(_has_chat(record) for _, record in records)
-            if is_named or has_chats or (is_elsewhere and len(table.records) < MIN_ROWS):
-                raise SubmissionError(str(error)) from error.__cause__
+            parsed = file.parse(selection, text)
+        except UnreadableError as error:
+            is_on_other_sheet = heading != headings[0] and getattr(error.__cause__, "likely_sheets", None)
+            has_enough = bool(first and len(first[1]) >= MIN_ROWS)
+            if file.form not in (shards.CSV, shards.TEXT) or (is_on_other_sheet and not has_enough):
+                raise
             errors.append(error)
             continue
-        is_found = any(heading in record or _has_chat(record) for _, record in records)
-        if is_found or not readings:
-            table.records, readings = records, attempt
-        if is_found or not attempt:  # Only a spreadsheet has other sheets and header rows to try.
-            break
-    # The reader of plain rows would not reach a faulty cell of a workbook that lacks its column.
-    is_uncalculated = len(errors) == len(headings) > 1 and isinstance(errors[0].__cause__, UncalculatedFormulaError)
-    if is_uncalculated and not find_text_column(table.path, sheet, header_row):
-        raise SubmissionError(str(errors[0]))
-    return readings
+        records = list(parsed.stream_records())
+        if not parsed.is_lines and any(heading in record or _has_chat(record) for _, record in records):
+            return parsed, records
+        if heading == headings[0]:
+            first = parsed, records
+    if not first:
+        raise errors[0]
+    return first
+
+
+def _may_be_elsewhere(parsed: Parsed, heading: str) -> bool:
+    """Whether a search for this heading could find another sheet, header row or separator."""
+    if parsed.is_lines:
+        return any(heading in split_headings(*row.values()) for _, row in parsed.objects[:1])
+    if not parsed.table:
+        return False
+    if parsed.reading.other_sheets:
+        return True
+    if heading in map(record_stream.fold, parsed.header):
+        return False
+    rows = [parsed.header, *parsed.table.rows[:SAMPLE_ROWS]]
+    return parsed.reading.header_row > 1 or any(heading in split_headings(cell) for row in rows for cell in row)
 
 
 def _rename(table: Table, named: Mapping[str, str]) -> None:
@@ -203,6 +231,8 @@ def review_plain(table: Table, text: str, warn: Callable[[str], None]) -> None:
     """Warn of a plain file's text that is not read. Raises SubmissionError if the rows may be chats, or halves."""
     text = record_stream.fold(text)
     unread = _list_unread(table, text)
+    if not any(text in record for _, record in table.records):
+        check_cells(table)  # Formulas without results may be why no text was found.
     if any(re.match(r"\d+\. occasion: ", heading) for heading in unread):  # The other errors would quote the chat.
         raise SubmissionError(
             f"{table.path}: has lost its headings; insert a first row with agent, assignment, request, answer, invented"
@@ -218,7 +248,7 @@ def review_plain(table: Table, text: str, warn: Callable[[str], None]) -> None:
                 "answer. For chats, rename two of them to request and answer, or name them as in "
                 f"{_advise_on_columns(unread)}. For plain rows, name their column with --text"
             )
-        if table.is_empty:
+        if table.parsed.table and table.parsed.header and not table.records:
             raise NoSentencesError(f"{table.path}: has no sentences or chats; write one in each row, below the header")
     elif unread:
         warn(
@@ -231,7 +261,14 @@ def _refuse_chat_parts(table: Table, text: str, unread: Sequence[str]) -> None:
     """Raise SubmissionError if a column that is named as a part of a chat stands alone, or beside the texts."""
     has_text = any(text in record for _, record in table.records)
     columns = [*unread, text] if has_text else list(unread)
-    if len(columns) == 1 and columns[0] in _HALVES:
+    headings = map(record_stream.fold, table.parsed.header)
+    lacks_requests = any(
+        LIKE_REQUEST.search(heading) and not any(heading in record for _, record in table.records)
+        for heading in headings
+    )
+    # A form may ask for a sentence under the heading Answer, so answers are half a chat only beside empty requests.
+    if len(columns) == 1 and (columns[0] in _REQUESTS or (lacks_requests and LIKE_ANSWER.search(columns[0]))):
+        check_cells(table)
         raise SubmissionError(
             f"{table.path}: has text only in the column {quote(columns[0])}, but a chat needs both a request and an "
             f"answer. Fill in the other column, or for plain rows, pass {shlex.join(['--text', columns[0]])}"

@@ -16,10 +16,12 @@ import pandas as pd
 import pyarrow as pa
 import pyarrow.parquet as pq
 
+from quorum.inputs.readers import shards
 from quorum.inputs.readers.foreign import shown
 from quorum.inputs.readers.kit_rows import INVENTED
 from quorum.inputs.readers.shards import is_clutter
 from quorum.inputs.readers.submitted_files import SubmissionError, read_submission
+from quorum.inputs.readers.user_file import UserFile
 
 UNFINISHED = (".part", ".tmp", ".crdownload", "~")
 MOST_ROWS = 100_000
@@ -97,7 +99,10 @@ def read(folder: str | Path, file: File, most_bytes: int, columns: Mapping[str, 
         content = _content(path, file, most_bytes)
         digest = hashlib.sha256(content).hexdigest()
         _require_room(_rows_told(content), judged)
-        found = read_submission(path, **columns, content=content, most_rows=MOST_ROWS, with_marks=True)
+        opened = UserFile(path, content, MOST_ROWS)
+        if opened.form == shards.ARROW:
+            raise SubmissionError("is an Arrow file, which does not state its decoded size; save it as Parquet")
+        found = read_submission(opened, **columns, with_marks=True)
         _require_room(len(found), judged)
         sentences = found.drop(columns=INVENTED)
     except SubmissionError as error:

@@ -19,7 +19,7 @@ from quorum.inputs.readers.limits import MOST_COLUMNS, MOST_ROWS, ForeignTableEr
 from quorum.inputs.readers.names import places_of as places_of
 from quorum.inputs.readers.names import plain_name, same_form
 from quorum.inputs.readers.reading import Reading, Selection, list_rows
-from quorum.inputs.readers.table import ForeignTable, is_used, tidy_table
+from quorum.inputs.readers.table import ForeignTable, is_used, select_columns, tidy_table
 from quorum.storage.plain import escaped
 
 CSV, JSON_LINES, PARQUET = "csv", "jsonl", "parquet"
@@ -65,11 +65,17 @@ def form_of(path: str | Path) -> str:
     if ending not in _FORMS and is_workbook(Path(path)):
         return CSV
     if ending not in _FORMS or (_FORMS[ending] == PARQUET and endings[-1] == ".gz"):
-        raise ForeignTableError(
-            f"unknown file extension {Path(path).suffix!r}; rename or save the file with one of {sorted(_FORMS)} "
-            "(text formats may add .gz)" + ". Open it, and save it as .xlsx" * (ending in (".ods", ".xls", ".numbers"))
-        )
+        raise refuse_extension(Path(path), sorted(_FORMS))
     return _FORMS[ending]
+
+
+def refuse_extension(path: Path, known: Sequence[str]) -> ForeignTableError:
+    """Return the error for a file whose name has none of the known extensions."""
+    advice = ". Open it, and save it as .xlsx" if path.suffix.lower() in (".ods", ".xls", ".numbers") else ""
+    return ForeignTableError(
+        f"unknown file extension {path.suffix!r}; rename or save the file with one of {list(known)} "
+        f"(text formats may add .gz){advice}"
+    )
 
 
 def shown(value: object, characters: int = 200) -> str:
@@ -138,7 +144,17 @@ def read_csv(
     fewer fields than the header (unless rows `may_be_short`), more than `most_rows` rows or MOST_COLUMNS columns, two
     rows that could be the header, and what `workbook` refuses.
     """
-    selection, reading = selection or Selection(names=[column] if column else []), Reading()
+    selection = selection or Selection(names=[column] if column else [])
+    table = parse_table(content, column, most_rows, selection, may_be_short)
+    select_columns(table, selection, table.reading)
+    return table
+
+
+def parse_table(
+    content: bytes, column: str, most_rows: int, selection: Selection, may_be_short: bool = False
+) -> ForeignTable:
+    """As `read_csv`, for a caller that chooses its columns afterwards, and then calls `select_columns`."""
+    reading = Reading()
     try:
         if content.startswith(_ZIP):
             table = _read_workbook(content, most_rows, selection, reading)
@@ -165,10 +181,14 @@ def _read_workbook(content: bytes, most_rows: int, selection: Selection, reading
     if reading.header_row not in grid.numbers:
         raise _empty_header(selection)
     above = grid.numbers.index(reading.header_row)
-    names = grid.rows[above]
-    workbook.check_cells(grid, [place for place, name in enumerate(names) if is_used(name, selection)], reading)
+    names = tuple(grid.rows[above])
+
+    def check_cells(used: Selection, account: Reading) -> None:
+        workbook.check_cells(grid, [place for place, name in enumerate(names) if is_used(name, used)], account)
+
     _note_titles(grid.numbers[:above], reading)
-    return ForeignTable(names, grid.rows[above + 1 :], ",", grid.numbers[above + 1 :], reading=reading)
+    rows = grid.rows[above + 1 :]
+    return ForeignTable(list(names), rows, ",", grid.numbers[above + 1 :], reading=reading, check_cells=check_cells)
 
 
 def _read_text(
@@ -249,19 +269,30 @@ def json_rows(content: bytes, most_rows: int = MOST_ROWS) -> Iterator[tuple[int,
     Keys are matched as the headings of a CSV file are: one in other capitals gets the spelling that came first.
     Raises ForeignTableError: other text than `decoded` takes, a line that holds no object.
     """
-    spellings, known, count = dict[str, str](), dict[tuple[str, ...], list[str]](), 0
+    return unify_keys(_parse_json_lines(content), most_rows)
+
+
+def _parse_json_lines(content: bytes) -> Iterator[tuple[int, dict[str, Any]]]:
     text, _ = fences.unwrap(decoded(content), is_json=True)
     for number, line in enumerate(io.StringIO(text, newline=None), start=1):
         if not line.strip():
             continue
-        if (count := count + 1) > most_rows:
-            raise limits.too_many_rows(most_rows)
         try:
             row = json.loads(line)
         except (ValueError, RecursionError) as error:
             raise ForeignTableError(f"line {number}: is not JSON ({error}); write one object per line") from error
         if not isinstance(row, dict):
             raise ForeignTableError(f'line {number}: is not a JSON object; write one such as {{"text": "..."}}')
+        yield number, row
+
+
+def unify_keys(rows: Iterable[tuple[int, dict[str, Any]]], most_rows: int) -> Iterator[tuple[int, dict[str, Any]]]:
+    """Yield numbered objects with one spelling of each key. Raises ForeignTableError for too many rows or keys."""
+    spellings = dict[str, str]()
+    known = dict[tuple[str, ...], list[str]]()
+    for count, (number, row) in enumerate(rows, start=1):
+        if count > most_rows:
+            raise limits.too_many_rows(most_rows)
         if (keys := tuple(row)) not in known:
             known[keys] = _match_keys(keys, spellings)
         yield number, dict(zip(known[keys], row.values(), strict=True))

@@ -8,6 +8,7 @@ from quorum.inputs.readers.names import places_of
 from quorum.inputs.readers.table import ForeignTable
 
 TASKS, INVENTED, ASSIGNMENT = ("first statement", "second statement"), "invented", "assignment"
+GENERAL_HEADINGS = ("general_text", "general text", "general-text")
 NUMBERED = r"(\d+)\. (?:Mention|Begin with) [^.]*\."
 OF_TWO_PEOPLE = (
     r"[\w ]+, with (?:he or his|she or her)(?: in a second sentence)?; "

@@ -5,6 +5,7 @@ from __future__ import annotations
 import gzip
 import io
 import zlib
+from typing import IO
 
 MOST_ROWS = 5_000_000
 MOST_COLUMNS = 10_000
@@ -54,22 +55,23 @@ def unpack(content: bytes) -> bytes:
     """Return the content, unpacked if it is a gzip file. Raises ForeignTableError if it is damaged or too large."""
     if not content.startswith(_GZIP):
         return content
-    most = min(MOST_BYTES, max(_RATIO_FROM, MOST_RATIO * len(content)))
-    too_large = ForeignTableError(
-        f"holds more than {most:,} bytes when decompressed (the limit is {MOST_BYTES:,} bytes, or {MOST_RATIO} times "
-        "the compressed size); decompress or split it"
-    )
-    unpacked = io.BytesIO()
-    # The trailer states the size. It is not trusted, but an honest large file is refused before it is held in memory.
-    keeps = int.from_bytes(content[-4:], "little") <= most
     try:
-        with gzip.open(io.BytesIO(content)) as file:
-            size = 0
-            while chunk := file.read(_CHUNK):
-                size += len(chunk)
-                if size > most or (not keeps and size > _RATIO_FROM):
-                    raise too_large
-                unpacked.write(chunk)
+        return read_unpacked(gzip.open(io.BytesIO(content)), content)
     except (OSError, EOFError, zlib.error) as error:
         raise ForeignTableError(f"is a damaged gzip file ({error}); compress it again") from error
+
+
+def read_unpacked(file: IO[bytes] | gzip.GzipFile, packed: bytes) -> bytes:
+    """Return all bytes of a stream that decompresses `packed`. Raises ForeignTableError if they are too many."""
+    most = min(MOST_BYTES, max(_RATIO_FROM, MOST_RATIO * len(packed)))
+    unpacked = io.BytesIO()
+    # gzip's trailer states the size. It is not trusted, but an honest large file is refused before it fills the memory.
+    is_too_large = packed.startswith(_GZIP) and int.from_bytes(packed[-4:], "little") > most
+    while chunk := file.read(_CHUNK):
+        if unpacked.tell() + len(chunk) > (min(most, _RATIO_FROM) if is_too_large else most):
+            raise ForeignTableError(
+                f"holds more than {most:,} bytes when decompressed (the limit is {MOST_BYTES:,} bytes, or "
+                f"{MOST_RATIO} times the compressed size); decompress or split it"
+            )
+        unpacked.write(chunk)
     return unpacked.getvalue()

@@ -144,6 +144,7 @@ class Shard:
     """An open file. stream: its decompressed bytes. head: the first of them. form: empty if it is unknown.
 
     is_plain_file: whether the path itself has these bytes, as formats with random access need.
+    content: the file's bytes, if they are read from memory and not from the path.
     """
 
     path: Path
@@ -151,13 +152,17 @@ class Shard:
     head: bytes
     form: str
     is_plain_file: bool
+    content: bytes | None = None
 
 
 @contextmanager
-def open_shard(path: Path) -> Iterator[Shard]:
+def open_shard(path: Path, content: bytes | None = None) -> Iterator[Shard]:
     """Open a file or standard input. Raises OSError, or ForeignTableError also while the stream is read."""
     with ExitStack() as stack:
-        if path == STDIN:
+        raw: IO[bytes]
+        if content is not None:
+            raw = io.BytesIO(content)
+        elif path == STDIN:
             raw = sys.stdin.buffer
         elif path.is_dir():
             table_logs.list_current(path)  # It raises the reason why a table was not listed.
@@ -168,12 +173,18 @@ def open_shard(path: Path) -> Iterator[Shard]:
             raw = stack.enter_context(path.open("rb"))
         head = raw.read(_HEAD)
         stream = io.BufferedReader(_Resumed(head, raw), _HEAD)
-        codec = next((name for name, (magic, _) in _CODECS.items() if re.match(magic, head)), "")
+        codec = _detect_codec(head)
         if codec:
             unpacked = io.BufferedReader(_Resumed(b"", stack.enter_context(_CODECS[codec][1](stream)), codec))
             head = unpacked.read(_HEAD)
+            if _detect_codec(head):  # Each layer could expand by the permitted factor.
+                raise ForeignTableError("is compressed twice; decompress it")
             stream = io.BufferedReader(_Resumed(head, unpacked), _HEAD)
-        yield Shard(path, stream, head, _detect_form(path, head), not codec and path != STDIN)
+        yield Shard(path, stream, head, _detect_form(path, head), not codec and path != STDIN, content)
+
+
+def _detect_codec(head: bytes) -> str:
+    return next((name for name, (magic, _) in _CODECS.items() if re.match(magic, head)), "")
 
 
 def _detect_form(path: Path, head: bytes) -> str:

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
-from dataclasses import dataclass, field
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field, replace
 
 from quorum.inputs.readers import header, limits
 from quorum.inputs.readers.limits import ForeignTableError
@@ -20,6 +20,7 @@ class ForeignTable:
 
     row_numbers: the number that a spreadsheet shows beside each row. has_row_names: the file has a first column
     without a header, as R writes it, which was left out. reading: the account of what was read.
+    check_cells: for a workbook, reports on the cells of the selected columns (`workbook.check_cells`).
     """
 
     header: list[str]
@@ -28,6 +29,7 @@ class ForeignTable:
     row_numbers: Sequence[int] = ()
     has_row_names: bool = False
     reading: Reading = field(default_factory=Reading)
+    check_cells: Callable[[Selection, Reading], None] | None = field(default=None, compare=False)
 
 
 def is_used(name: str, selection: Selection) -> bool:
@@ -64,9 +66,15 @@ def tidy_table(table: ForeignTable, most_rows: int, selection: Selection) -> For
         numbers = [number for number in numbers if number not in repeated]
     if len(rows) > most_rows:
         raise limits.too_many_rows(most_rows)
-    if unused := [name for name in names if not is_used(name, selection)]:
+    return replace(table, header=names, rows=rows, row_numbers=numbers)
+
+
+def select_columns(table: ForeignTable, selection: Selection, reading: Reading) -> None:
+    """Add to `reading` the unused columns, and what is doubtful about the others. Raises ForeignTableError."""
+    if table.check_cells:
+        table.check_cells(selection, reading)
+    if unused := [name for name in table.header if not is_used(name, selection)]:
         reading.left_out.append(list_names(unused, "column"))
-    return ForeignTable(names, rows, table.separator, numbers, table.has_row_names, reading)
 
 
 def _find_repeated_headers(names: Sequence[str], rows: Sequence[list[str]], numbers: Sequence[int]) -> set[int]:

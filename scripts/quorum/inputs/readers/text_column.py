@@ -4,20 +4,15 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from itertools import islice
 from pathlib import Path
-
-import pyarrow as pa
-import pyarrow.parquet as pq
 
 from quorum.inputs.readers import foreign
 from quorum.inputs.readers.header import is_prompt
 from quorum.inputs.readers.prose import SENTENCE_WORDS, is_prose, is_timestamp
 from quorum.inputs.readers.reading import Selection, quote
+from quorum.inputs.readers.user_file import Parsed, UnreadableError, UserFile
 
 _SAMPLE = 200
-_SMALL_FILE = 2_000_000
-"""A larger file is not parsed a second time to look for its column of sentences."""
 _USUAL_HEADING = re.compile(r"\b(agent|name|author|contributor|id|e-?mail|timestamp|date|time)\b", re.IGNORECASE)
 _END = re.compile(r"[.!?]\W*$")
 
@@ -27,40 +22,36 @@ class HeaderlessError(ValueError):
 
 
 def find_text_column(path: Path, sheet: str = "", header_row: int = 0) -> str:
+    """As `choose_text_column`, for a file that has not been parsed."""
+    try:
+        parsed = UserFile(path).parse(Selection(sheet, header_row, ("text", "agent")), "text")
+    except UnreadableError:
+        return ""  # `read_submission` says what is wrong.
+    return choose_text_column(parsed, header_row)
+
+
+def choose_text_column(parsed: Parsed, header_row: int = 0) -> str:
     """Return "text" if the file has that column, or else its only column of sentences; empty if there is none.
 
     Raises HeaderlessError if that column's heading reads like one of its sentences, unless `header_row` is given.
     """
-    table = None
-    try:
-        content, form = path.read_bytes(), foreign.form_of(path)
-        if form == foreign.PARQUET:
-            fields = pq.read_schema(pa.BufferReader(content))
-            texts = [field.name for field in fields if "string" in str(field.type)]
-            return "text" if foreign.places_of("text", fields.names) else texts[0] if len(texts) == 1 else ""
-        if form == foreign.JSON_LINES:
-            objects = [row for _, row in islice(foreign.json_rows(content), _SAMPLE)]
-            names = list(dict.fromkeys(name for row in objects for name in row))
-            columns = [[str(row.get(name) or "") for row in objects] for name in names]
-        elif len(content) < _SMALL_FILE:
-            selection = Selection(sheet, header_row, ("text", "agent"), uses_others=False, file_name=Path(path).name)
-            table = foreign.read_csv(content, "text", may_be_short=True, selection=selection)
-            names, columns = table.header, [list(cells) for cells in zip(*table.rows[:_SAMPLE], strict=True)]
-        else:
-            return ""
-    except (foreign.ForeignTableError, pa.ArrowException, OSError):
-        return ""  # `read_submission` says what is wrong.
+    names = parsed.header
     if foreign.places_of("text", names):
         return "text"
+    if table := parsed.table:
+        columns = [list(cells) for cells in zip(*table.rows[:_SAMPLE], strict=True)]
+    else:
+        cells_by_name = ([row.get(name) for _, row in parsed.objects[:_SAMPLE]] for name in names)
+        columns = [[cell if isinstance(cell, str) else "" for cell in cells] for cells in cells_by_name]
     prose = [place for place, cells in enumerate(columns) if is_prose(cells)]
     if len(prose) != 1:
         return ""
     if table and not header_row and _is_data_row(names, columns, prose[0]):
         row = table.reading.header_row
         raise HeaderlessError(
-            f"{path}: seems to have no header, because row {row} reads like a sentence: {quote(names[prose[0]])}. "
-            f"Insert a header with the name text above the sentences. If row {row} is the header, pass "
-            f"--header-row {row}"
+            f"{parsed.path}: seems to have no header, because row {row} reads like a sentence: "
+            f"{quote(names[prose[0]])}. Insert a header with the name text above the sentences. If row {row} is the "
+            f"header, pass --header-row {row}"
         )
     return names[prose[0]]
 

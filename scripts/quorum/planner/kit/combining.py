@@ -11,13 +11,13 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.campaign import campaign_reader, campaign_table, chat_campaign
+from quorum.campaign import campaign_reader, chat_campaign
 from quorum.campaign.entries import Entry, Submission
 from quorum.inputs.readers import ids, shards
 from quorum.inputs.readers.kit_rows import ASSIGNMENT
 from quorum.inputs.readers.kit_sheets import MIN_WORDS
 from quorum.inputs.readers.reading import list_rows, quote
-from quorum.inputs.readers.submitted_files import FILE_ROW, NoSentencesError
+from quorum.inputs.readers.submitted_files import FILE_ROW
 from quorum.planner.kit import repeated_downloads, returned, sheet_copies
 from quorum.storage import format_marks
 from quorum.storage.plain import escaped
@@ -89,8 +89,8 @@ def read(path: Path, columns: Mapping[str, Any], max_chats: int | None = None, i
 
 def _load_tables(
     folder: Path, columns: Mapping[str, Any], max_chats: int | None, account: _Account
-) -> Iterator[tuple[str, campaign_table.Table, dict[str, Any]]]:
-    """Yield each file's name, its records, and the options that read them."""
+) -> Iterator[tuple[str, returned.Returned]]:
+    """Yield each file's name and content."""
     is_kit = (folder / format_marks.FILE).is_file() or (folder / "assignments.csv").is_file()
     chats = 0
     for path in shards.find_files([folder], account.leave_out):
@@ -99,13 +99,13 @@ def _load_tables(
             continue
         account.files.append(name)
         try:
-            table, chosen = returned.load(path, columns)
+            file = returned.read(path, columns)
         except (ValueError, OSError) as error:
             account.set_aside(error)
             continue
-        chats += len(table.records) if table.has_chats else 0
+        chats += len(file.table.records) if file.table.has_chats else 0
         campaign_reader.require_size(folder, chats, max_chats)
-        yield name, table, chosen
+        yield name, file
 
 
 def _read_files(
@@ -114,9 +114,10 @@ def _read_files(
     """Yield each file's entries in a frame, beside what `_keep_newest` compares."""
     loaded = list(_load_tables(folder, columns, max_chats, account))
     unused = {key for key, usual in (returned.USUAL | returned.OF_CHATS).items() if columns.get(key, usual) != usual}
-    outdated, warnings = repeated_downloads.find_outdated({name: table for name, table, _ in loaded})
+    outdated, warnings = repeated_downloads.find_outdated({name: file.table for name, file in loaded})
     account.warnings += warnings
-    for name, table, chosen in loaded:
+    for name, file in loaded:
+        table = file.table
         earlier = outdated.get(name, repeated_downloads.Outdated())
         table.records = [(number, record) for number, record in table.records if number not in earlier.rows]
         if earlier.rows and not table.records:
@@ -126,14 +127,13 @@ def _read_files(
                 account.has_chats = True
                 entries, warnings = chat_campaign.parse(table, name)
                 margins, is_assigned = [False] * len(entries), any(entry.assignment_key for entry in entries)
-            else:
-                rows, chosen = returned.read_plain(table, columns)
-                rows = rows[~rows[FILE_ROW].isin(earlier.rows)]
+            elif file.rows is not None:
+                rows = file.rows[~file.rows[FILE_ROW].isin(earlier.rows)]
                 entries = list(campaign_reader.list_plain(table.path, rows, name))
-                warnings = [f"{table.path}: {warning}" for warning in rows.attrs["warnings"]]
+                warnings = file.warnings
                 margins, is_assigned = list(rows.get("is_margin", [False] * len(rows))), rows.attrs["is_assigned"]
-        except NoSentencesError:
-            entries, warnings = [], []
+            else:
+                entries, warnings = [], []
         except (ValueError, OSError) as error:
             account.set_aside(error)
             continue
@@ -141,7 +141,7 @@ def _read_files(
         if not entries:
             account.leave_out(table.path, "it has no sentences")
             continue
-        unused -= {key for key in unused if chosen.get(key) == columns[key]}
+        unused -= {key for key in unused if file.options.get(key) == columns[key]}
         yield _tabulate(entries, earlier.successor or name).assign(
             modified=table.path.stat().st_mtime_ns,
             is_assigned=is_assigned,

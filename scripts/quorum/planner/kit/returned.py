@@ -3,93 +3,91 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass, field
 from itertools import product
 from pathlib import Path
 from typing import Any
 
 import pandas as pd
 
-from quorum.campaign import campaign_table
-from quorum.campaign.accepting import GENERAL_HEADINGS
+from quorum.campaign import campaign_reader, campaign_table
+from quorum.campaign.campaign_reader import USUAL as USUAL
 from quorum.inputs.readers.kit_rows import ASSIGNMENT
 from quorum.inputs.readers.reading import list_rows, quote
-from quorum.inputs.readers.submitted_files import FILE_ROW, NoSentencesError, SubmissionError, read_submission
-from quorum.inputs.readers.text_column import find_text_column
+from quorum.inputs.readers.submitted_files import FILE_ROW, NoSentencesError, SubmissionError
+from quorum.inputs.readers.text_column import choose_text_column
+from quorum.inputs.readers.user_file import UserFile
 
-USUAL: dict[str, Any] = {"text": "text", "agent": "agent", "sheet": "", "header_row": 0}
 OF_CHATS = {campaign_table.REQUEST: "", campaign_table.ANSWER: ""}
 
 
-def load(path: Path, columns: Mapping[str, Any]) -> tuple[campaign_table.Table, dict[str, Any]]:
-    """Return a file's records, and the options that read them. As in `read`, those apply that fit the file."""
-    usual = USUAL | campaign_table.OPTIONS
-    given = {key: value for key, value in columns.items() if value != usual.get(key, value)}
-    choices = ((), ("agent",), tuple(OF_CHATS), ("agent", *OF_CHATS), ("sheet", "header_row", "text"), tuple(given))
-    error = None
-    for kept in dict.fromkeys(tuple(key for key in given if key not in dropped) for dropped in choices):
-        chosen, error = {key: given[key] for key in kept}, None
-        try:
-            table = campaign_table.load(path, chosen)
-        except SubmissionError as fault:
-            if len(sheets := getattr(fault.__cause__, "likely_sheets", [])) == 1 and not columns.get("sheet"):
-                return load(path, {**columns, "sheet": sheets[0]})
-            error = fault
-            continue
-        if table.records or table.is_empty:
-            return table, chosen
-    if error:  # Without any option, only a file that has chats is refused.
-        raise error
-    return campaign_table.Table(path), {}
+@dataclass(frozen=True)
+class Returned:
+    """options: those that read the file. rows, warnings: of `campaign_reader.select_plain`, if it has plain rows."""
+
+    table: campaign_table.Table
+    options: Mapping[str, Any]
+    rows: pd.DataFrame | None = None
+    warnings: list[str] = field(default_factory=list)
 
 
-def read_plain(table: campaign_table.Table, columns: Mapping[str, Any]) -> tuple[pd.DataFrame, dict[str, Any]]:
-    """As `read`, with an account of the file's other text."""
-    try:
-        rows, chosen = read(table.path, campaign_table.drop_options(columns))
-    except SubmissionError:
-        campaign_table.review_plain(table, "text", lambda _: None)
-        raise
-    if not rows.attrs["is_assigned"] and table.records:
-        warnings = rows.attrs["warnings"]
-        campaign_table.review_plain(table, chosen["text"], lambda text: warnings.append(_shorten(table, text)))
-    return rows, chosen
-
-
-def _shorten(table: campaign_table.Table, warning: str) -> str:
-    """The caller puts the file's name before each warning."""
-    return warning.removeprefix(str(table.path)).lstrip(":, ")
-
-
-def read(path: Path, columns: Mapping[str, Any]) -> tuple[pd.DataFrame, dict[str, Any]]:
-    """Return a file's rows, and the options that read them. An option of `columns` applies if the file fits it.
-
-    Raises ValueError, or NoSentencesError for a file without rows.
-    """
+def read(path: Path, columns: Mapping[str, Any]) -> Returned:
+    """Read a file with those options of `columns` that fit it. Raises ValueError."""
+    file = UserFile(path)
     errors = []
-    for chosen in _list_options(path, USUAL | dict(columns)):
+    unnamed = []
+    for options in _list_options(columns):
         try:
-            rows = read_submission(path, **chosen, with_file_rows=True, with_marks=True, optional=GENERAL_HEADINGS)
-        except NoSentencesError:
-            if not (chosen["header_row"] or chosen["sheet"]):
-                raise
+            table, options = _load(file, options)
+            if table.has_chats:
+                return Returned(table, options)
+            if not options[campaign_table.REQUEST]:
+                unnamed += [(table, options)] if options["text"] == USUAL["text"] else []
+                return _select(table, options)
         except SubmissionError as error:
-            if len(sheets := getattr(error.__cause__, "likely_sheets", [])) == 1 and columns.get("sheet") != sheets[0]:
-                return read(path, {**columns, "sheet": sheets[0]})
             errors.append(error)
-        else:
-            if chosen["text"] not in (USUAL["text"], columns.get("text")):
-                rows.attrs["warnings"].append(f"has no column text, so {quote(chosen['text'])} is read")
-            return rows, chosen
+    # A heading that is named goes before one that is guessed from the cells.
+    for table, options in unnamed:
+        if text := choose_text_column(table.parsed, options["header_row"]):
+            try:
+                guessed = _select(table, options | {"text": text})
+            except SubmissionError as error:
+                errors.append(error)
+                continue
+            guessed.warnings.append(f"{path}: has no column text, so {quote(text)} is read")
+            return guessed
+    if isinstance(errors[-1], NoSentencesError):
+        return Returned(campaign_table.Table(path), {})
     raise errors[-1]
 
 
-def _list_options(path: Path, given: Mapping[str, Any]) -> Iterator[dict[str, Any]]:
-    """Yield the options to try. A heading that is named goes before one that is guessed from the cells."""
-    choices = [dict.fromkeys([given[key], usual]) for key, usual in USUAL.items()]
-    yield from (dict(zip(USUAL, values, strict=True)) for values in product(*choices))
-    for sheet, header_row in product(*choices[2:]):
-        if text := find_text_column(path, sheet, header_row):
-            yield from (dict(zip(USUAL, (text, agent, sheet, header_row), strict=True)) for agent in choices[1])
+def _list_options(columns: Mapping[str, Any]) -> Iterator[dict[str, Any]]:
+    """Yield the options to try: first all that are given, and last none."""
+    usual = USUAL | OF_CHATS
+    given = usual | dict(columns)
+    groups = (tuple(OF_CHATS), ("text",), ("sheet",), ("header_row",), ("agent",))
+    choices = [[(), keys] if any(given[key] != usual[key] for key in keys) else [()] for keys in groups]
+    for dropped in product(*choices):
+        yield given | {key: usual[key] for keys in dropped for key in keys}
+
+
+def _load(file: UserFile, options: dict[str, Any]) -> tuple[campaign_table.Table, dict[str, Any]]:
+    """As `campaign_table.load`, from the only sheet that has the expected heading."""
+    try:
+        return campaign_table.load(file, options), options
+    except SubmissionError as error:
+        if len(sheets := getattr(error.__cause__, "likely_sheets", [])) != 1:
+            raise
+        return _load(file, options | {"sheet": sheets[0]})
+
+
+def _select(table: campaign_table.Table, options: Mapping[str, Any]) -> Returned:
+    try:
+        return Returned(table, options, *campaign_reader.select_plain(table, campaign_table.drop_options(options)))
+    except NoSentencesError:
+        if not table.records and (options["sheet"] or options["header_row"]):
+            raise
+        return Returned(table, options)
 
 
 def match(rows: pd.DataFrame, warn: Callable[[str], None]) -> pd.Series:

@@ -67,8 +67,13 @@ def name_task(config: Config) -> str:
         return choose_default(contribution_table.load(study["accepted_file"]))
     if Path(collective["pool_file"]).is_file():
         from quorum.campaign import campaign_table  # Its readers would slow down every start.
+        from quorum.inputs.readers.user_file import UnreadableError
 
-        return DEFAULT if campaign_table.load(collective["pool_file"], collective["pool_columns"]).has_chats else PLAIN
+        try:
+            table = campaign_table.load(collective["pool_file"], collective["pool_columns"])
+        except UnreadableError:  # The job that reads the file reports its fault.
+            return PLAIN
+        return DEFAULT if table.has_chats else PLAIN
     return PLAIN if stored_kit.asks_for_plain_rows() else DEFAULT
 
 

@@ -27,6 +27,7 @@ from worlds import PROFESSIONS
 from quorum.campaign import submissions
 from quorum.inputs.readers.own_tables import OwnTableError, read_own
 from quorum.inputs.readers.submitted_files import SubmissionError, read_submission
+from quorum.inputs.readers.user_file import UserFile
 from quorum.models.endpoint import exchange
 from quorum.models.endpoint.cache import Cache
 from quorum.storage import tables
@@ -142,7 +143,7 @@ ANY_FILE = st.sampled_from(sorted(FILES)).flatmap(lambda ending: st.tuples(st.ju
 def test_a_submission_is_read_or_refused(file):
     ending, content = file
     try:
-        found = read_submission(f"any{ending}", content=content)
+        found = read_submission(UserFile(Path(f"any{ending}"), content))
     except SubmissionError as error:
         assert str(error).startswith(f"any{ending}: ") and "\x1b" not in str(error)
         return

@@ -2,10 +2,12 @@
 
 import csv
 import io
+from pathlib import Path
 
 import pytest
 
 from quorum.inputs.readers.submitted_files import read_submission
+from quorum.inputs.readers.user_file import UserFile
 
 ENCLOSED = ['"The nurse came in, and he sat."', '"She is our new surgeon."']
 TEXTS = [
@@ -16,7 +18,7 @@ TEXTS = [
 
 
 def read(name, text):
-    found = read_submission(name, content=text.encode())
+    found = read_submission(UserFile(Path(name), text.encode()))
     return found["text"].tolist(), " ".join(found.attrs["warnings"])
 
 

@@ -9,6 +9,7 @@ import logging
 import random
 import tracemalloc
 import zipfile
+from pathlib import Path
 
 import openpyxl
 import pandas as pd
@@ -21,6 +22,7 @@ from quorum.inputs.readers import foreign, limits, understood
 from quorum.inputs.readers.markup import has_markup
 from quorum.inputs.readers.own_tables import OwnTableError, read_own
 from quorum.inputs.readers.submitted_files import SubmissionError, read_submission
+from quorum.inputs.readers.user_file import UserFile
 from quorum.studies.decisions.vignettes import read_vignettes
 from quorum.studies.minority import own_tables
 from quorum.world.population import ResourceError
@@ -80,7 +82,7 @@ def test_a_formula_without_a_value_and_a_damaged_workbook_are_refused(tmp_path):
     with pytest.raises(SubmissionError, match="A2 has a formula"):
         read_submission(path)
     with pytest.raises(SubmissionError, match=r"not a readable \.xlsx"):
-        read_submission(path, content=path.read_bytes()[:900])
+        read_submission(UserFile(path, path.read_bytes()[:900]))
 
 
 CELLS = [
@@ -256,7 +258,7 @@ def test_a_small_gzip_file_reserves_little_memory_and_a_bomb_is_refused():
 def test_rows_beyond_a_limit_are_not_parsed(end):
     def refuse():
         with pytest.raises(SubmissionError, match=r"the limit is 1,000\)"):
-            read_submission("a.csv", content=b"text" + (end + b"a") * 1_000_000, most_rows=1000)
+            read_submission(UserFile(Path("a.csv"), b"text" + (end + b"a") * 1_000_000, most_rows=1000))
 
     assert peak_bytes(refuse) < 40e6
 
@@ -265,12 +267,12 @@ def test_rows_beyond_a_limit_are_not_parsed(end):
 def test_workbooks_tables_and_vignettes_have_limits(tmp_path, monkeypatch):
     book = write_workbook(tmp_path / "a.xlsx", [["text"], *[["a"]] * 200])
     with pytest.raises(SubmissionError, match=r"the limit is 100\)"):
-        read_submission(book, most_rows=100)
+        read_submission(UserFile(book, most_rows=100))
     monkeypatch.setattr("quorum.inputs.readers.xlsx.MOST_WORKBOOK_BYTES", 10**6)
     with zipfile.ZipFile(bomb := io.BytesIO(), "w", zipfile.ZIP_DEFLATED) as archive:
         archive.writestr("xl/sharedStrings.xml", bytes(10**6 + 1))
     with pytest.raises(SubmissionError, match="1,000,000 bytes"):
-        read_submission(book, content=bomb.getvalue())
+        read_submission(UserFile(book, bomb.getvalue()))
     wide = pd.DataFrame([range(limits.MOST_COLUMNS + 1)]).add_prefix("c")
     wide.to_csv(tmp_path / "wide.csv", index=False)
     wide.to_json(tmp_path / "wide.jsonl", orient="records", lines=True)

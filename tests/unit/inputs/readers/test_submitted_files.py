@@ -11,7 +11,7 @@ import pyarrow as pa
 import pyarrow.parquet as pq
 import pytest
 
-from quorum.inputs.readers import foreign, submitted_files
+from quorum.inputs.readers import foreign, limits
 from quorum.inputs.readers.own_tables import read_own
 from quorum.inputs.readers.submitted_files import SubmissionError, read_submission
 
@@ -56,7 +56,7 @@ def test_columns_may_have_other_names(tmp_path, ending):
     write_file(path, {"text": ["not this"], "What did you see?": ["She slept."], "name": ["Ada"]})
     frame = read_submission(path, text="What did you see?", agent="name")
     assert frame.to_dict("list") == {"text": ["She slept."], "agent": ["Ada"]}
-    with pytest.raises(SubmissionError, match=r"pool.*(one column words|no key words)"):
+    with pytest.raises(SubmissionError, match=r"pool.*one column words"):
         read_submission(path, text="words")
 
 
@@ -96,11 +96,11 @@ def test_a_column_may_be_written_in_other_capitals(tmp_path, ending):
         ("a.csv", b"text\nok\nbad \xff byte\n", "line 3: byte 0xff is not UTF-8"),
         ("a.csv", b"text,agent\nok,a\none, two,b\n", "line 3: has 3 fields where the header has 2"),
         ("a.csv", b'text\n"never closed\n', "double quotes"),
-        ("a.jsonl", b'{"text": "ok"}\n{"text": \n', "line 2: is not JSON"),
-        ("a.jsonl", b"[" * 100_000, "line 1: is not JSON"),
-        ("a.jsonl", b"9" * 10_000, "line 1: is not JSON"),
-        ("a.jsonl", b'{"text": "ok"}\n["x"]\n', "line 2: is not a JSON object"),
-        ("a.jsonl", b'{"txt": "ok"}\n', "line 1: has no key text"),
+        ("a.jsonl", b'{"text": "ok"}\n{"text": \n', "correct the item that begins in line 2"),
+        ("a.jsonl", b"[" * 100_000, "is not valid JSON after item 0"),
+        ("a.jsonl", b"9" * 10_000, "is not valid JSON after item 0"),
+        ("a.jsonl", b'{"text": "ok"}\n["x"]\n', "row 2: has no key text"),
+        ("a.jsonl", b'{"txt": "ok"}\n', "agent; found ['txt']"),
         ("a.jsonl", b'{"text": "\xc3("}\n', "line 1: byte 0xc3 is not UTF-8"),
         ("a.parquet", b"", "has no sentences"),
         ("a.parquet", b"PAR1 truncated", "readable Parquet"),
@@ -174,9 +174,9 @@ def test_a_missing_file_and_a_folder_are_named(tmp_path):
 def test_a_small_parquet_file_is_bounded_by_what_is_decoded_of_it(tmp_path, monkeypatch, kind):
     path, long = tmp_path / "a.parquet", GOOD * 20
     pq.write_table(pa.table({"text": [""] * 100, "agent": pa.array([long] * 100, kind)}), path)
-    monkeypatch.setattr(submitted_files, "MOST_BYTES", 100 * len(long))
-    assert len(read_submission(path)) == 100 and path.stat().st_size < submitted_files.MOST_BYTES / 10
-    monkeypatch.setattr(submitted_files, "MOST_BYTES", 100 * len(long) - 1)
+    monkeypatch.setattr(limits, "MOST_BYTES", 100 * len(long))
+    assert len(read_submission(path)) == 100 and path.stat().st_size < limits.MOST_BYTES / 10
+    monkeypatch.setattr(limits, "MOST_BYTES", 100 * len(long) - 1)
     with pytest.raises(SubmissionError, match=r"a\.parquet: .* [\d,]+ bytes .* decoded"):
         read_submission(path)
 
@@ -207,5 +207,5 @@ def test_a_column_of_senders_that_is_named_must_be_there(tmp_path):
     lines = tmp_path / "a.jsonl"
     lines.write_text('{"text": "She left.", "sender": "ada"}\n{"text": "He left."}\n', encoding="utf-8")
     assert read_submission(lines, agent="sender")["agent"].tolist() == ["ada", None]
-    with pytest.raises(SubmissionError, match="the contributor key sendr"):
+    with pytest.raises(SubmissionError, match="one column sendr"):
         read_submission(lines, agent="sendr")

@@ -13,7 +13,7 @@ from typer.testing import CliRunner
 
 import quorum
 from quorum.command.cli import app
-from quorum.inputs.readers.submitted_files import NoSentencesError, read_submission
+from quorum.inputs.readers.submitted_files import read_submission
 from quorum.planner.kit import kit_writing, returned, stereotype_goal
 from quorum.planner.kit.returned import USUAL as COLUMNS
 from quorum.storage.home import HOME
@@ -140,7 +140,7 @@ def test_the_only_sheet_with_the_column_text_is_read():
     with pd.ExcelWriter("a.xlsx") as book:
         pd.DataFrame({"to do": [1]}).to_excel(book, sheet_name="Notes", index=False)
         pd.DataFrame({"text": OLD}).to_excel(book, sheet_name="sentences", index=False)
-    assert returned.read(Path("a.xlsx"), {})[0]["text"].tolist() == OLD
+    assert returned.read(Path("a.xlsx"), {}).rows["text"].tolist() == OLD
 
 
 @pytest.mark.parametrize("option", [{"sheet": "Empty"}, {"header_row": 3}])
@@ -148,10 +148,9 @@ def test_an_option_that_finds_no_rows_gives_way_to_the_usual_one(option):
     with pd.ExcelWriter("a.xlsx") as book:
         pd.DataFrame({"text": [OLD[0], "text"]}).to_excel(book, sheet_name="First", index=False)
         pd.DataFrame({"text": []}).to_excel(book, sheet_name="Empty", index=False)
-    assert returned.read(Path("a.xlsx"), option)[1] == returned.USUAL
+    assert returned.read(Path("a.xlsx"), option).options == returned.USUAL | returned.OF_CHATS
     Path("b.csv").write_text("text\n")
-    with pytest.raises(NoSentencesError):
-        returned.read(Path("b.csv"), {})
+    assert returned.read(Path("b.csv"), {}).rows is None
 
 
 @pytest.mark.parametrize(("dates", "is_matched"), [((1, 2), False), ((1, 1), False), ((2, 1), True)])

@@ -136,13 +136,14 @@ def test_a_file_is_settled_once_it_has_not_changed():
 
 HOSTILE = {
     "empty.csv": (b"", "has no sentences"),
-    "cut.jsonl": (b'{"text": "The nur', "is not JSON"),
+    "cut.jsonl": (b'{"text": "The nur', "is not valid JSON"),
     "cut.parquet": (b"PAR1abc", "not a readable Parquet file"),
+    "stream.csv": (b"ARROW1\0\0", "is an Arrow file"),
     "latin.csv": (b"text\nThe nurse \xe9\n", "is not UTF-8"),
     "image.png": (b"\x89PNG", "unknown file extension"),
     "other.csv": (b"words\nhello\n", "needs one column text"),
     "large.csv": (b"text\n" + b"x" * 10_001, "is too large"),
-    "deep.jsonl": (b"[" * 5_000, "is not JSON"),
+    "deep.jsonl": (b"[" * 5_000, "is not valid JSON"),
 }
 
 
