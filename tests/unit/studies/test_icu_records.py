@@ -243,7 +243,7 @@ def test_a_download_shows_the_licence_and_its_progress_and_can_be_read(tmp_path,
     assert_same_features(read(paths), read(write_set(tmp_path / "local", RECORDS, OUTCOMES)))
 
 
-@pytest.mark.parametrize(("folder", "message"), [("absent", "404"), ("cut", "the connection ended")])
+@pytest.mark.parametrize(("folder", "message"), [("absent", "404"), ("cut", "Connection broken")])
 def test_a_failed_download_leaves_no_file(tmp_path, server, folder, message):
     with pytest.raises(ToldError, match=rf"set-a\.tar\.gz .*{message}.*icu\.data_folder"):
         download(f"{server}/{folder}", [tmp_path / "got" / "set-a.tar.gz"])
