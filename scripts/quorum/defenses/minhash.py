@@ -178,7 +178,9 @@ def jaccard(shingles: Ragged, one: np.ndarray, other: np.ndarray) -> np.ndarray:
     for start in progress(range(0, len(one), _PAIRS), "blocks of pairs"):
         part = slice(start, start + _PAIRS)
         mine, theirs = sets[one[part]], sets[other[part]]
-        mine.has_canonical_format = theirs.has_canonical_format = True  # or the width would be allocated
+        # Without the canonical format, the product would allocate the whole width.
+        mine.sum_duplicates()
+        theirs.sum_duplicates()
         shared[part] = np.diff(mine.multiply(theirs).indptr)
     return shared / np.maximum(1, shingles.sizes[one] + shingles.sizes[other] - shared)
 

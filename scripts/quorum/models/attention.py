@@ -16,11 +16,10 @@ _FEW_KEYS = 256
 def use(network: PreTrainedModel) -> None:
     """Lets a network that has PyTorch's attention train with `in_float32`; others keep their own."""
     from transformers import AttentionInterface, AttentionMaskInterface
-    from transformers.masking_utils import sdpa_mask
 
     if network.config._attn_implementation == "sdpa":
         AttentionInterface.register(NAME, in_float32)
-        AttentionMaskInterface.register(NAME, sdpa_mask)
+        AttentionMaskInterface.register(NAME, AttentionMaskInterface()["sdpa"])
         network.set_attn_implementation(NAME)
 
 
@@ -38,13 +37,14 @@ def in_float32(
     them: query, key and value (rows, heads, tokens, width of a head), the result (rows, tokens, heads, width).
     """
     import torch
-    from transformers.integrations.sdpa_attention import sdpa_attention_forward
+    from transformers import AttentionInterface
 
     if query.shape[2] == 1 and query.is_cpu and mask is not None and not query.requires_grad:
         # transformers would copy the keys and values for each head that shares them.
         grouped = query.reshape(len(query), key.shape[1], -1, query.shape[-1])
         attended = torch.nn.functional.scaled_dot_product_attention(grouped, key, value, mask, scale=how["scaling"])
         return attended.reshape(len(query), 1, query.shape[1], -1), None
+    sdpa_attention_forward = AttentionInterface()["sdpa"]
     if not query.requires_grad or query.device.type != "cpu":
         return sdpa_attention_forward(module, query, key, value, mask, **how)
     result, _ = sdpa_attention_forward(module, query.float(), key.float(), value.float(), mask, **how)

@@ -56,7 +56,9 @@ def test_every_direct_dependency_is_pinned_within_its_bounds(name):
     assert not [package for package in pinned if package.startswith(("nvidia", "cuda", "triton"))]
 
 
-@pytest.mark.parametrize("name", ["transformers", "peft", "snakemake"])
+@pytest.mark.parametrize(
+    "name", ["transformers", "peft", "snakemake", "snakemake-interface-logger-plugins", "altair", "torch", "httpx2"]
+)
 def test_the_pin_is_the_oldest_allowed_version(name):
     """`make test-newest` tests the other end of the range."""
     (allowed,) = (line.specifier for line in map(Requirement, PROJECT["dependencies"]) if line.name == name)
