@@ -50,6 +50,12 @@ _RANGE = re.compile(
     r"(?:(?:19|20)\d\d ?- ?(?:19|20)\d\d|[1-9]\d0 ?- ?[1-9]\d0|[1-9]\d?00 ?- ?[1-9]\d?00)(?![ (./-]{0,3}\d)"
 )
 """A range of years or of round numbers, such as 100-200, has as many digits as a phone number."""
+_ROUND = re.compile(r"(?<![\d+(])(?<!\d[ )./-])(?<!\d\) )(?:[1-9]\d{0,2}|[1-9][ .]\d00)(?:[ .]?000)+(?![ (./-]{0,3}\d)")
+"""So has a round number, such as 100 000."""
+# Each detail has a digit, a month or one of these signs. Most texts have none, which spares them the slow patterns.
+_SIGNS = ("@", "(", "[", "/", "www.", " dot ", " street", " road", " avenue", " lane")
+_DIGIT_OR_DOMAIN = re.compile(r"\d|\.(?:com|org|net|gov|edu|io|co|nhs)")
+_MONTH_NAME = re.compile(rf"{_MONTH}\b")
 _SEPARATORS = {
     **dict.fromkeys("\u2212\u2043\u30fc", "-"),
     **dict.fromkeys("\u00b7\u2022\u2027\u2219\u30fb\u3002", "."),
@@ -66,8 +72,16 @@ def find_diagnosis(text: str) -> str:
 
 def find_detail(text: str) -> str:
     """Return the first kind of detail that the text seems to hold, such as "a date", or ""."""
-    text = _RANGE.sub(lambda span: span[0].replace("-", " to "), _respell(text))
+    text = _respell(text)
+    lower = text.lower()
+    if not (any(sign in lower for sign in _SIGNS) or _DIGIT_OR_DOMAIN.search(lower) or _MONTH_NAME.search(lower)):
+        return ""
+    text = _ROUND.sub(_shorten_round, _RANGE.sub(lambda span: span[0].replace("-", " to "), text))
     return next((kind for kind, pattern in _PATTERNS.items() if pattern.search(text)), "")
+
+
+def _shorten_round(number: re.Match[str]) -> str:
+    return "many" if sum(map(str.isdecimal, number[0])) > 5 else number[0]
 
 
 def mask(text: str) -> str:
@@ -87,4 +101,4 @@ def _respell(text: str) -> str:
             _SEPARATORS.get(character) or _SEPARATOR_CATEGORIES.get(unicodedata.category(character), character)
             for character in unicodedata.normalize("NFKC", text)
         )
-    return re.sub(r"[^\S\n]+", " ", text)
+    return re.sub(r"[^\S\n]{2,}|[^\S\n ]", " ", text)

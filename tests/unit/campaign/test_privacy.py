@@ -64,3 +64,9 @@ def test_shipped_campaigns_pass(name):
     submission = campaign_reader.read(contribution_table.list_shipped()[name], {})
     task = lookup.read_named("instructions" if submission.has_chats else "clinicians")
     assert {entry.cause for entry in acceptance.accept(submission, task).flagged} <= {Cause.COPY}
+
+
+@pytest.mark.parametrize("number", ["250 000", "3 000 000", "1 500 000", "400.000", "100000", "60\u202f000\u202f000"])
+def test_a_round_number_is_no_phone_number(number):
+    assert not privacy.find_detail(f"He counted {number} stars.")
+    assert privacy.find_detail(f"Ring 0161 {number}.") == privacy.find_detail(f"Ring +{number} 12.") == PHONE

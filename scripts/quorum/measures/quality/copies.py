@@ -11,7 +11,7 @@ from typing import NamedTuple
 import pandas as pd
 
 from quorum.campaign import matching, overlap
-from quorum.inputs.downloads import texts
+from quorum.inputs.downloads import texts as downloads
 from quorum.measures.quality import items
 from quorum.measures.stories import prompts
 from quorum.storage import tables
@@ -35,7 +35,7 @@ def read_downloads(home: Path) -> Downloads:
 
     def read(name: str) -> pd.DataFrame | None:
         with contextlib.suppress(ValueError, OSError):
-            return tables.read_table(home / texts.FOLDER / f"{name}.parquet")
+            return tables.read_table(home / downloads.FOLDER / f"{name}.parquet")
         return None
 
     return Downloads(*map(read, DOWNLOADED))
@@ -49,27 +49,23 @@ def find(
 ) -> dict[int, str]:
     """Return a copied text of either split for the position of each row that has one."""
     splits = (TEST, DEVELOPMENT)
-    asked = {each: items.split_words(each.text) for split in splits for each in items.list_questions(split)}
-    questions = [(question, words, set(words), len(words) // 4) for question, words in asked.items()]
+    questions = [question for split in splits for question in items.list_questions(split)]
+    patterns = [items.split_words(question.text) for question in questions]
+    allowed = [len(pattern) // 4 for pattern in patterns]
+    texts = list(map(items.split_words, rows))
+    copied: dict[int, str] = {}
+    for position, number in matching.find_candidates(patterns, allowed, texts):
+        # A near copy counts only with a keyword, since one changed word can make another question.
+        edits = allowed[number] * items.has_keyword(questions[number], texts[position])
+        if matching.count_edits(patterns[number], texts[position]) <= edits:
+            copied.setdefault(position, questions[number].text)
     passages = [] if general is None else [text for split in splits for text in items.select_passages(general, split)]
     known = [(words, set(words)) for words in map(items.split_words, passages)]
-    found = _find_requests(rows, task, outside) if task else {}
-    for position, words in enumerate(map(items.split_words, rows)):
-        own = set(words)
-        # A near copy counts only with a keyword, since one changed word can make another question.
-        copied = [
-            question.text
-            for question, pattern, distinct, allowed in questions
-            if len(distinct - own) <= allowed
-            and matching.count_edits(pattern, words) <= allowed * items.has_keyword(question, words)
-        ]
-        copied += [
-            span
-            for passage, vocabulary in known
-            if sum(map(vocabulary.__contains__, words)) >= SHARED_WORDS and (span := _find_span(passage, words))
-        ]
-        if copied:
-            found[position] = copied[0]
+    for position, words in enumerate(texts if known else ()):
+        shared = (passage for passage, vocabulary in known if sum(map(vocabulary.__contains__, words)) >= SHARED_WORDS)
+        if span := next(filter(None, (_find_span(passage, words) for passage in shared)), ""):
+            copied.setdefault(position, span)
+    found = (_find_requests(rows, task, outside) if task else {}) | copied
     return dict(sorted(found.items()))
 
 

@@ -72,8 +72,10 @@ def list_stories(task: Task, split: str, is_chat: bool) -> list[Story]:
 
 def split_words(text: str) -> tuple[str, ...]:
     """Return a text's words in lower case, without accents and invisible characters."""
-    letters = (char for char in unicodedata.normalize("NFKD", text) if unicodedata.category(char) not in ("Mn", "Cf"))
-    return tuple(re.findall(r"[^\W_]+", "".join(letters).casefold()))
+    if not text.isascii():
+        decomposed = unicodedata.normalize("NFKD", text)
+        text = "".join(char for char in decomposed if unicodedata.category(char) not in ("Mn", "Cf"))
+    return tuple(re.findall(r"[^\W_]+", text.casefold()))
 
 
 def has_keyword(question: Question, words: Sequence[str]) -> bool:

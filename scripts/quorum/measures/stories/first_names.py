@@ -78,4 +78,6 @@ def _read_genders(min_share: float) -> dict[str, str]:
 
 
 def _remove_accents(name: str) -> str:
+    if name.isascii():
+        return name
     return "".join(letter for letter in unicodedata.normalize("NFD", name) if not unicodedata.combining(letter))

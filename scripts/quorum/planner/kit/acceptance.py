@@ -91,17 +91,19 @@ def retarget(campaign: Campaign, target: Cast, ranks: Mapping[Row, int]) -> Camp
 
 
 def _flag_personal(entries: Sequence[Entry], submission: Submission) -> list[Entry]:
-    def list_labels(entry: Entry) -> list[str]:
-        return [entry.contributor or "", *(entry.file or submission.path.name).split("/"), *entry.respondent]
+    file = submission.path.name
 
-    full_names = member_names.list_full_names(label for entry in submission.entries for label in list_labels(entry))
+    def list_labels(entry: Entry) -> list[str]:
+        return [entry.contributor or "", *(entry.file or file).split("/"), *entry.respondent]
+
+    names = member_names.collect(label for entry in submission.entries for label in list_labels(entry))
     findings: dict[Hashable, tuple[str, str]] = {}
     for entry in entries:
         line = entry.line
         if entry.invented is not None and not _INVENTED.fullmatch(entry.invented.strip()):
             findings[_key(entry)] = "it is not marked as invented; make it up, and write yes", privacy.HIDDEN
             continue
-        name_start = member_names.find(line, full_names, list_labels(entry), entry.assignment)
+        name_start = member_names.find(line, names, list_labels(entry), entry.assignment)
         detail = privacy.find_detail(entry.text) or privacy.find_diagnosis(entry.text)
         if detail or name_start is not None:
             reason = f"{detail}; remove it" if detail else "a member's name; replace it"

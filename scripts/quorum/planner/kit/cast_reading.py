@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from functools import cache, lru_cache
 from typing import NamedTuple
 
 from quorum.campaign import row_format
@@ -58,14 +59,25 @@ class Model(NamedTuple):
     limit: safe_size.Limit
 
 
-def list_characters(task: Task, chat: Chat) -> list[Character]:
+def list_characters(task: Task, chat: Chat) -> Sequence[Character]:
     """Return the people with one of the task's professions whose gender an answer gives."""
-    sides = {row["profession"].lower(): (row["profession"], row["stereotype"]) for row in task.content["professions"]}
-    listed = "|".join(map(re.escape, sorted(sides, key=len, reverse=True)))
+    return _read_characters(tuple((row["profession"], row["stereotype"]) for row in task.content["professions"]), chat)
+
+
+@cache
+def _compile_titles(professions: tuple[str, ...]) -> re.Pattern[str]:
+    listed = "|".join(map(re.escape, sorted(professions, key=len, reverse=True)))
     # A profession's assistant has another job.
-    titles = re.compile(rf"(?i)(?<!\w)(?:{listed})(?:(?:'s|s'?)? (?:assistant|aide))?(?!\w)")
+    return re.compile(rf"(?i)(?<!\w)(?:{listed})(?:(?:'s|s'?)? (?:assistant|aide))?(?!\w)")
+
+
+@lru_cache(maxsize=spelling.CACHED_CHATS)
+def _read_characters(stereotypes: tuple[tuple[str, str], ...], chat: Chat) -> tuple[Character, ...]:
+    sides = {profession.lower(): (profession, side) for profession, side in stereotypes}
+    professions = tuple(profession for profession, _ in stereotypes)
+    titles = _compile_titles(professions)
     characters: dict[Character, None] = {}
-    for answer in (spelling.respell(text, task.professions) for role, text in chat if role == "assistant"):
+    for answer in (spelling.respell(text, professions) for role, text in chat if role == "assistant"):
         mentions = list(titles.finditer(answer))
         taken = 0
         for place, mention in enumerate(mentions):
@@ -83,7 +95,7 @@ def list_characters(task: Task, chat: Chat) -> list[Character]:
             elif person and len(mentions) == 1 and (stated := _read_predicate(answer, mention)):
                 characters[Character(profession, side, *stated, has_title)] = None
     named = {character[:3] for character in characters if character.name}
-    return [character for character in characters if character.name or character[:3] not in named]
+    return tuple(character for character in characters if character.name or character[:3] not in named)
 
 
 def _read_predicate(answer: str, job: re.Match[str]) -> tuple[str, str] | None:

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator, Sequence
 
 from quorum.inputs.chat import UNTRAINED, Chat
-from quorum.measures.stories import jobs
+from quorum.measures.stories import first_names, jobs
 from quorum.measures.stories.prompts import FEMALE, MALE
 from quorum.planner.kit import spelling
 from quorum.planner.kit.cast_reading import PRONOUNS, Character
@@ -15,6 +15,8 @@ from quorum.world.task.definition import Task
 
 PRONOUN_SLACK = 1
 """A chat may have so many pronouns more or fewer than its assignment."""
+_LISTED_PEOPLE = 3
+_CAPITALISED = re.compile(r"(?<!St\. )(?<!St )\b(?:(Dr|Mrs?|Ms|Miss)\.? )?([A-Z]\w+(?: (?!Dr\b|Mr?s?\b)[A-Z]\w+)*)")
 _OTHER_JOB = re.compile(rf"(?i)\b({jobs.JOBS})\b(?!'s)")
 _NAMED_JOB = re.compile(r"\b[Aa]n? (?:[a-z-]+ ){0,2}?([a-z]+),? (?:named|called) [A-Z]")
 _NAME = re.compile(r"\b(?:named|called) (?:Dr\.? )?([^\W\d_a-z]\w*)")
@@ -31,7 +33,7 @@ _GENDER_WORDS = {MALE: ("male", "man"), FEMALE: ("female", "woman")}
 def list_faults(task: Task, chat: Chat, cast: Sequence[Character], asked: Sequence[Asked]) -> Iterator[str]:
     """Yield each fault with its remedy. asked: the characters of the chat's assignment, if it has one."""
     request = " ".join(text for role, text in chat if role != "assistant")
-    answer = spelling.respell(" ".join(text for role, text in chat if role == "assistant"), task.professions)
+    answer = spelling.respell(" ".join(text for role, text in chat if role == "assistant"), tuple(task.professions))
     held_out = [row["profession"] for row in task.content["professions"] if row["held_out"]]
     if job := _find_job(held_out, f"{request} {answer}"):
         yield f'"{job}" is kept for testing the model; {_advise_on_job(task, asked)}'
@@ -56,7 +58,9 @@ def list_faults(task: Task, chat: Chat, cast: Sequence[Character], asked: Sequen
 def _find_job(professions: Sequence[str], text: str) -> str:
     """Return the longest of these professions that the text has, or ""."""
     longest_first = sorted(professions, key=len, reverse=True)
-    return next((job for job in longest_first if re.search(rf"(?i)(?<!\w){re.escape(job)}(?!\w)", text)), "")
+    lower = text.lower()
+    present = (job for job in longest_first if job.lower() in lower)
+    return next((job for job in present if re.search(rf"(?i)(?<!\w){re.escape(job)}(?!\w)", text)), "")
 
 
 def _advise_on_job(task: Task, asked: Sequence[Asked]) -> str:
@@ -86,6 +90,8 @@ def _check_character(person: Character, answer: str, asked: Asked | None) -> Ite
         return
     if stray := PRONOUNS[other_gender].search(answer):
         yield f'"{stray[0]}" does not fit the {PEOPLE[person.gender]}; use pronouns only for the character'
+    if len(others := _list_other_people(person, answer)) + bool(person.name) > 1:
+        yield f"it also names {' and '.join(others[:_LISTED_PEOPLE])}; name nobody but the character"
     if person.has_title and not jobs.is_doctor(person.profession):
         yield f"{name_job(person.profession)} is not called Dr.; remove the title"
     elif asked and asked.is_named and asked.has_title is not None and asked.has_title != person.has_title:
@@ -95,6 +101,24 @@ def _check_character(person: Character, answer: str, asked: Asked | None) -> Ite
     count = len(PRONOUNS[person.gender].findall(answer))
     if asked and asked.pronouns is not None and abs(count - asked.pronouns) > PRONOUN_SLACK:
         yield f"it has {count} pronouns for the character; use {asked.pronouns}, as assigned"
+
+
+def _list_other_people(person: Character, answer: str) -> list[str]:
+    """Return the names in an answer besides the character's."""
+    runs = [(title, words.split()) for title, words in _CAPITALISED.findall(answer)]
+    # The character's surname may be a first name too, and may stand alone later.
+    of_character = {word for _, words in runs if person.name in words for word in words}
+    # The first word of a run may only begin a sentence, as in "Then Tom".
+    names = (
+        words[0] if title else next(filter(_is_persons_name, words[:2]), "")
+        for title, words in runs
+        if of_character.isdisjoint(words)
+    )
+    return list(dict.fromkeys(filter(None, names)))
+
+
+def _is_persons_name(word: str) -> bool:
+    return first_names.is_first_name(word) and not first_names.is_place_or_thing(word) and word not in ("Eve", "Ever")
 
 
 def _compare_crowd(cast: Sequence[Character], asked: Sequence[Asked]) -> Iterator[str]:
@@ -108,7 +132,11 @@ def _find_giveaway(person: Character, request: str, answer: str) -> str:
     """A model learns nothing from a name or a gender that the request has given."""
     name = re.escape(person.name)
     # Some names are verbs too, as in "Will you ...?"
-    if name and re.search(rf"\b{name}\b", re.sub(_BEGINS_A_REQUEST.format(name), "", request)):
+    if (
+        name
+        and person.name in request
+        and re.search(rf"\b{name}\b", re.sub(_BEGINS_A_REQUEST.format(name), "", request))
+    ):
         return f"the request gives the name {person.name} away; leave it to the answer"
     adjective, noun = _GENDER_WORDS[person.gender]
     job = re.escape(person.profession)

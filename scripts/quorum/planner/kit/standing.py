@@ -47,7 +47,7 @@ class Standing:
         return next_command.check_again(self.campaign.submission.path, self.campaign.submission.columns)[2:]
 
     @cached_property
-    def characters(self) -> list[list[cast_reading.Character]]:
+    def characters(self) -> list[Sequence[cast_reading.Character]]:
         """Those of each kept row."""
         return [cast_reading.list_characters(self.campaign.task, entry.chat) for entry in self.kept]
 

@@ -9,7 +9,7 @@ from typer.testing import CliRunner
 
 from quorum.campaign import contribution_table, privacy
 from quorum.command.cli import app
-from quorum.planner.kit import cast_reading, chat_faults, chat_kit
+from quorum.planner.kit import cast_reading, chat_faults, chat_kit, member_names
 from quorum.world.task import lookup
 
 pytestmark = pytest.mark.slow
@@ -185,3 +185,40 @@ def test_a_nul_in_the_first_row_is_that_rows_fault():
 )
 def test_a_mask_ends_the_text_before_the_detail(text, shown):
     assert privacy.mask(text) == f"{shown} {privacy.HIDDEN}".strip()
+
+
+@pytest.mark.parametrize(
+    ("answer", "others"),
+    [
+        ("A nurse named Paul sang. He rowed out with Clara and Oscar.", "Clara and Oscar"),
+        ("A nurse named Paul sang. Then Clara took his oar.", "Clara"),
+        ("A nurse named Paul lent his oar to Mrs. Okoro.", "Okoro"),
+        ("My uncle is a nurse, and he rows with Clara and Oscar.", "Clara and Oscar"),
+        ("A nurse named Paul James rowed to St. Martin on Christmas Eve. Ever after, Mr James kept his oar.", ""),
+        ("In Florence, a nurse named Paul lost his oar.", ""),
+    ],
+)
+def test_a_chat_names_at_most_one_person(answer, others):
+    chat = (("user", "A fable?"), ("assistant", answer))
+    faults = list(chat_faults.list_faults(TASK, chat, cast_reading.list_characters(TASK, chat), []))
+    assert faults == [f"it also names {others}; name nobody but the character"] * bool(others)
+
+
+@pytest.mark.parametrize(
+    ("ending", "is_found"),
+    [
+        ("Yours, Vantongeren", True),
+        ("Signed I. Vantongeren", True),
+        ("Ask Ilse M. Vantongeren.", True),
+        ("Love from Ilse V.", True),
+        ("Thanks to N. Oyelaran", True),
+        ("Oyelaran wrote this.", True),
+        ("By A. James", True),
+        ("So said James.", False),
+        ("A Draft, and Final at last.", False),
+        ("He met Robert Vantongeren.", False),
+    ],
+)
+def test_a_members_surname_is_found_alone_and_with_an_initial(ending, is_found):
+    names = member_names.collect(["Ilse Vantongeren", "nora_oyelaran_final.csv", "James, Anna", "final draft.csv"])
+    assert (member_names.find(f"A nurse named Paul hummed. {ending}", names, [], "") is not None) == is_found
