@@ -16,6 +16,7 @@ from quorum.campaign.review import templates, tokenizer_files
 from quorum.command import checking, errors, remarks
 from quorum.command.arguments import DRY_RUN, Arguments
 from quorum.planner.kit import combined_files, returned, withdrawal
+from quorum.storage import files
 from quorum.storage.copy_register import CAMPAIGNS
 from quorum.world.task.definition import Task
 
@@ -60,9 +61,10 @@ def hand_over(campaign: Campaign, name: str, arguments: Arguments) -> None:
     if contribution_table.is_shipped(submission.path) and not settings["tokens"]:
         rows, named = "", str(submission.path.absolute())
     elif arguments.option_names & DRY_RUN:
-        scratch = tempfile.TemporaryDirectory()
-        atexit.register(scratch.cleanup)
-        rows, named = map(str, handover.store(campaign, name, arguments.folder, Path(scratch.name)))
+        stack = contextlib.ExitStack()
+        atexit.register(stack.close)
+        scratch = stack.enter_context(files.workspace(Path(tempfile.gettempdir(), "campaign")))
+        rows, named = map(str, handover.store(campaign, name, arguments.folder, scratch))
     else:
         home = arguments.folder
         withdrawal.remember([home / CAMPAIGNS / campaign.identity], submission, campaign.kept, home)

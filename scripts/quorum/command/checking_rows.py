@@ -78,7 +78,7 @@ def check(
     from quorum.planner.kit import combined_files, returned
 
     if export:
-        group.require_new_folder(export.folder, path)
+        group.require_new_folder(export.folder, path, arguments)
     if campaign_table.drop_options(columns):
         arguments.set_key("collective", {"pool_columns": campaign_table.drop_options(columns)})
     layers = escaped(arguments.describe_layers())

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from pathlib import Path
 
 from quorum.campaign.entries import Submission
@@ -10,8 +11,9 @@ from quorum.command.arguments import Arguments
 from quorum.command.errors import fail, warn
 from quorum.planner.kit import export, group_page, next_command, safe_size, standing
 from quorum.planner.kit.standing import Standing
+from quorum.storage import files
 from quorum.storage.plain import escaped
-from quorum.workflow.chain import best_results
+from quorum.workflow.chain import best_results, stored_kit
 from quorum.world.task import DEFAULT
 
 
@@ -45,12 +47,18 @@ def follow(folder: Path, arguments: Arguments) -> None:
         print("\n".join(lines), flush=True)
 
 
-def require_new_folder(folder: Path, checked: Path) -> None:
+def require_new_folder(folder: Path, checked: Path, arguments: Arguments) -> None:
     """End the command unless --export can write there."""
-    if folder.resolve().is_relative_to(checked.resolve()):
-        fail(f"--export: {folder} is within {checked}, where it would be read as a member's; name another folder")
-    if folder.exists() and not (folder.is_dir() and not any(folder.iterdir())):
-        fail(f"--export: {folder} exists already; delete it, or name a new folder", 1)
+    target = Path(os.path.realpath(folder))
+    returned = checking.read_config(arguments, is_quiet=True)["monitor"]["folder"]
+    kits = [parent for parent in target.parents if os.path.isfile(parent / stored_kit.ASSIGNMENTS)]
+    for members in (checked, arguments.folder / returned, *(kit / returned for kit in kits)):
+        if os.path.isdir(members) and target.is_relative_to(members.resolve()):
+            fail(f"--export: {folder} is within {members}, which is for the members' files; name another folder")
+    try:
+        files.require_vacant(folder)
+    except OSError as error:
+        fail(f"--export: {error}", 1)
 
 
 def write_export(assessed: Standing, request: export.Request) -> str:

@@ -10,6 +10,7 @@ from quorum.campaign import limits
 from quorum.command import checking, goals
 from quorum.command.arguments import parse
 from quorum.command.errors import fail
+from quorum.storage import files, format_marks
 from quorum.storage.log.wrapping import wrap
 from quorum.storage.plain import escaped
 from quorum.workflow.chain import stored_kit
@@ -26,6 +27,7 @@ def create(
     from quorum.report.score import repair
     from quorum.world.task import DEFAULT, PLAIN
 
+    files.remove_abandoned(folder)
     if _is_kit_of_chats(folder):
         if task or score:
             fail(f"{folder} is a kit already, and keeps its task; leave out --task and --score, or name a new folder")
@@ -33,13 +35,11 @@ def create(
             return _add_round(folder, members, rows_each, send_to)
     evidence = goals.read_evidence(task, score)
     try:
-        if folder.is_dir() and any(folder.iterdir()):
-            fail(f"{folder} is not empty; name a new folder", 1)
-        folder.mkdir(parents=True, exist_ok=True)
-        shares = list(kit_writing.write_kit(evidence, folder, members, rows_each, send_to).values())
-        best = kit_writing.count_needed(evidence)
+        with files.new_folder(folder) as staged:
+            shares = list(kit_writing.write_kit(evidence, staged, members, rows_each, send_to).values())
     except OSError as error:
-        fail(f"the folder {folder} cannot be written ({error.strerror}); name another one", 1)
+        fail(str(error), 1)
+    best = kit_writing.count_needed(evidence)
     is_measured = evidence.smallest if evidence.has_chats else evidence.result
     source = f"those of the task {DEFAULT if evidence.has_chats else PLAIN}"
     each = " or ".join(f"{share:,}" for share in sorted(set(shares)))
@@ -83,13 +83,17 @@ def _add_round(kit: Path, members: int, rows_each: int, send_to: str) -> str:
     from quorum.command import group
     from quorum.planner.kit import next_round
 
+    if not (Path("config.yaml").exists() or Path(format_marks.FILE).exists()):
+        fail(f"{kit} is an unfinished kit, which lacks its config.yaml; write the kit again into a new folder", 1)
     arguments = parse([])
     returned = Path(checking.read_config(arguments, is_quiet=True)["monitor"]["folder"])
     if not any(returned.glob("[!.]*")):
         fail(f"{kit} is a kit already, and {kit / returned} is empty; collect its sheets, or name a new folder", 1)
     try:
-        standing = group.assess(group.read_folder(returned, arguments), arguments)
-        folder, shares, left, restored = next_round.write(standing, members, rows_each, send_to)
+        # A second command must see this round's sheets before it decides what is missing.
+        with files.told_if_unwritable(kit), files.locked(stored_kit.STATE):
+            standing = group.assess(group.read_folder(returned, arguments), arguments)
+            folder, shares, left, restored, awaited = next_round.write(standing, members, rows_each, send_to)
     except (ValueError, OSError) as error:
         fail(str(error), 1)
     lines = standing.describe_changes()
@@ -97,6 +101,8 @@ def _add_round(kit: Path, members: int, rows_each: int, send_to: str) -> str:
         lines.append("From now on, the check drops the chats that are too many. No file was changed for that.")
     if restored:
         lines.append(f"Chats that were dropped as too many count again, and fill {restored:,} of the missing places.")
+    if awaited:
+        lines.append(awaited)
     if left:
         lines.append(f"These sheets leave out {left:,} of the missing chats; repeat the command for them.")
     entering = "" if kit == Path() else f"cd {shlex.quote(str(kit))} && "

@@ -22,6 +22,7 @@ from quorum.command import catalog, option_checks
 from quorum.command.arguments import DRY_RUN, Arguments
 from quorum.command.failures import Failure
 from quorum.models.endpoint import consent
+from quorum.storage import files
 from quorum.storage.home import HOME, LIBRARY
 from quorum.storage.log import events, run_lock
 from quorum.storage.log.wrapping import wrap
@@ -159,6 +160,7 @@ def run(
     earlier run. Only a dry run returns, for the command to describe it.
     """
     option_checks.check(arguments)
+    files.remove_abandoned(arguments.folder / ".quorum")
     environment = os.environ | ({ASKS: "1"} if asks and not arguments.replaces else {})
     environment |= {ANNOUNCED: "1"} if after_preview else {}
     environment |= _pass_on_consent(arguments)

@@ -5,16 +5,17 @@ from __future__ import annotations
 import os
 import secrets
 import sys
-import tempfile
+from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, NoReturn
 
 import typer
 
-from quorum.command import runner, scoring
+from quorum.command import checking, runner, scored_folders, scoring
 from quorum.command.arguments import DRY_RUN, Arguments, parse
 from quorum.command.errors import fail
+from quorum.storage import files
 from quorum.storage.plain import escaped
 
 if TYPE_CHECKING:
@@ -49,7 +50,7 @@ def verify(
         fail("verify takes its settings from the result file; leave out --config, --configfile and --directory")
     try:
         if not file.is_file() and file.suffix != ".json":
-            file = kept_scores.require(file)
+            file = kept_scores.find(file) or scored_folders.find_score(file) or kept_scores.require(file)
         content = result_files.load(file)
         entry = content if result_files.is_of_task(content) else _end_with_stored_summary(file)
     except ValueError as error:
@@ -76,7 +77,7 @@ def verify(
     if obstacles := ranking.list_obstacles(entry):
         print(escaped(f"It cannot be ranked: {'; '.join(obstacles)}."))
     sys.stdout.flush()
-    repeated = _repeat(entry, list(map(int, chosen)), model, arguments, task)
+    repeated = _repeat(file, entry, list(map(int, chosen)), model, arguments, task)
     name = model or entry["task"]["content"]["model"]
     _require_same_model(file, entry, name, repeated["versions"].get("model_sha256"))
     faults = verification.list_differences(entry, repeated)
@@ -121,7 +122,14 @@ def _describe_work(entry: Result, model: str | None) -> str:
     return f"on {model or content['model']}: {size} and up to {entry['tokens']:,} tokens of the campaign"
 
 
-def _find_task(result: Result, given: Path | None, scratch: Path) -> Path:
+def _list_task_folders(file: Path, name: str) -> Iterator[Path]:
+    """Yield the places where a result's task may be: here, as configured, or in a kit that has the result file."""
+    for home in (Path(), *file.absolute().parents):
+        yield from (home / name, home / "tasks" / name, home)
+    yield Path(checking.read_config(parse([]), is_quiet=True)["stereotypes"]["task"])
+
+
+def _find_task(file: Path, result: Result, given: Path | None, scratch: Path) -> Path:
     """Return a folder with the result's task. Only a custom corpus is not in the result file."""
     from quorum.statistics.score import results
     from quorum.workflow.worlds import USUAL_MODEL
@@ -133,8 +141,8 @@ def _find_task(result: Result, given: Path | None, scratch: Path) -> Path:
         folder.write(task.with_model("{hub}@{revision}".format(**USUAL_MODEL)), scratch / "task")
         return scratch / "task"
     reason = f"the task {task.name} has a corpus file that is not here"
-    for path in [given] if given else [Path(Path(task.name).name), Path()]:
-        if not given and not (path / SETTINGS).is_file():
+    for path in [given] if given else _list_task_folders(file, Path(task.name).name):
+        if not given and not os.path.isfile(path / SETTINGS):
             continue
         try:
             content = folder.read(path).with_model(task.content["model"]).content
@@ -159,17 +167,18 @@ def _require_no_faults(file: Path, faults: list[str]) -> None:
         fail(f"{file} is not verified: {'; '.join(faults)}. Score the campaign again for a new file", 1)
 
 
-def _repeat(entry: Result, seeds: list[int], model: str | None, arguments: Arguments, task: Path | None) -> Result:
+def _repeat(
+    file: Path, entry: Result, seeds: list[int], model: str | None, arguments: Arguments, task: Path | None
+) -> Result:
     """Score the entry's campaign in a new folder, where no earlier training can be reused or replaced."""
     from quorum.statistics.score import result_files
 
-    for folder in (".quorum", "resources/retrieved"):
-        Path(folder).mkdir(parents=True, exist_ok=True)
-    with tempfile.TemporaryDirectory(prefix="verify-", dir=".quorum") as scratch:
+    Path("resources/retrieved").mkdir(parents=True, exist_ok=True)
+    with files.workspace(Path(".quorum", "verify"), prefix="") as scratch:
         Path(scratch, "resources").mkdir()
         Path(scratch, "resources", "retrieved").symlink_to(os.path.abspath("resources/retrieved"))
-        arguments = replace(arguments, options=[*arguments.options, "--directory", scratch])
-        folder_of_task = _find_task(entry, task, Path(scratch))
+        arguments = replace(arguments, options=[*arguments.options, "--directory", str(scratch)])
+        folder_of_task = _find_task(file, entry, task, scratch)
         target, result = scoring.select_result(arguments, entry, folder_of_task, seeds, model)
         arguments.targets.append(target)
         status = runner.run(arguments, announces=False, names_outputs=False, shows_output=False)

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 import typer
 
-from quorum.command import edited_files
+from quorum.command import edited_files, scored_folders
 from quorum.command.errors import fail
 from quorum.statistics.score import kept_scores
 from quorum.storage import files
@@ -30,15 +30,15 @@ def find_page(name: Path) -> Path:
     if page := _choose_in_study(name):
         return page
     if file := kept_scores.find(name):
-        if file.name != kept_scores.RESULT or not file.with_name(kept_scores.PAGE).is_file():
-            _end_if_of_format_1(file)
-            fail(f"{file}: has no page beside it; score its campaign again, which reuses finished trainings", 1)
+        page = _find_page_of_score(file)
         edited_files.warn_of_other_rows(name, file)
-        return file.with_name(kept_scores.PAGE)
+        return page
     for page in (name / kept_scores.PAGE, _RESULTS / name / kept_scores.PAGE):
         if page.is_file():
             return page
-    if name.is_file():
+    if file := scored_folders.find_score(name):
+        return _find_page_of_score(file)
+    if name.is_file() or scored_folders.may_have_rows(name):
         fail(f"{name} has no score in this folder; create one with: quorum score {shlex.quote(str(name))}", 1)
     if name.parts and (page := _write_published(str(name))):
         return page
@@ -53,6 +53,13 @@ def find_page(name: Path) -> Path:
         "campaign such as single_chats",
         1,
     )
+
+
+def _find_page_of_score(file: Path) -> Path:
+    if file.name != kept_scores.RESULT or not file.with_name(kept_scores.PAGE).is_file():
+        _end_if_of_format_1(file)
+        fail(f"{file}: has no page beside it; score its campaign again, which reuses finished trainings", 1)
+    return file.with_name(kept_scores.PAGE)
 
 
 def _end_if_of_format_1(file: Path) -> None:

@@ -12,7 +12,7 @@ from typing import Annotated
 import typer
 
 from quorum.command.errors import fail, warn
-from quorum.storage import copy_register
+from quorum.storage import copy_register, format_marks
 from quorum.storage.plain import escaped
 
 _TRAININGS = Path("results", "statistics", "tasks")
@@ -113,7 +113,7 @@ def _list_exports(ids: set[str]) -> Iterator[Path]:
     listed = (Path(name) for name, copy in copy_register.read(Path()).copies.items() if copy.is_export)
     for folder in dict.fromkeys([*listed, *(path.parent for path in sorted(Path().glob(f"*/{export.ROWS}")))]):
         with suppress(OSError, ValueError):
-            if "Quorum" in (folder / export.CARD).read_text(encoding="utf-8"):
+            if format_marks.is_export(folder):
                 entries = combining.read(folder / export.ROWS, {}).entries
                 if not ids.isdisjoint(withdrawal.identify(entry.content or "") for entry in entries):
                     yield from (folder / export.ROWS, folder / export.CARD)

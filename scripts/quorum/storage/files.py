@@ -3,12 +3,16 @@
 from __future__ import annotations
 
 import errno
+import fcntl
 import os
+import re
 import shutil
 import stat
 import tempfile
+import time
+import zlib
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -18,6 +22,13 @@ if TYPE_CHECKING:
 LEASE_SECONDS = 20.0
 """A lease that was not renewed for so long belongs to nobody."""
 _FULL = {errno.ENOSPC: "the disk is full", errno.EDQUOT: "the disk quota is exceeded"}
+_SUFFIX = ".quorum-tmp"
+_HOST = f"@{zlib.crc32(os.fsencode(os.uname().nodename)):08x}"
+"""In a workspace's name, because other machines may not see its lock."""
+_UNSEEN_SECONDS = 7 * 24 * 3600
+"""A workspace whose lock cannot be seen counts as abandoned at this age."""
+_READY = ".quorum-ready"
+"""In a workspace: a complete set of files, on their way into the folder above it."""
 
 
 class FullDiskError(OSError):
@@ -61,17 +72,102 @@ def usual_mode(folder: Path) -> int:
 
 
 @contextmanager
-def workspace(path: str | Path) -> Iterator[Path]:
+def workspace(path: str | Path, prefix: str = ".") -> Iterator[Path]:
     """A folder beside `path`, for files that are renamed to their places when they are whole.
 
-    It is deleted at the end, unless the process is killed. Raises FullDiskError that names `path`.
+    It is deleted at the end, or after a kill by the next workspace there. Raises FullDiskError that names `path`.
     """
     path = Path(path)
-    with told_if_full(path):
+    with told_if_full(path), ExitStack() as stack:
         path.parent.mkdir(parents=True, exist_ok=True)
-        # A folder and not a file, since some libraries have temporary files of their own beside what they write.
-        with tempfile.TemporaryDirectory(".quorum-tmp", f".{path.name}-", path.parent) as temporary:
-            yield Path(temporary)
+        remove_abandoned(path.parent)
+        folder = None
+        # Another process takes the folder for abandoned if it looks just before the lock is taken.
+        while not (folder and folder.is_dir()):
+            # A folder and not a file, since some libraries have temporary files of their own beside what they write.
+            folder = Path(tempfile.mkdtemp(_HOST + _SUFFIX, f"{prefix}{path.name[:50]}-", path.parent))
+            with suppress(FileNotFoundError):
+                stack.enter_context(_lock_folder(folder, waits=True))
+        try:
+            yield folder
+        finally:
+            _close_workspace(folder)
+
+
+def remove_abandoned(folder: Path) -> None:
+    """Delete the workspaces that killed processes have left in a folder. It raises no error."""
+    names = []
+    with suppress(OSError):
+        names = os.listdir(folder)
+    for name in names:
+        # Earlier releases gave the folder of a verification no suffix.
+        if name.endswith(_SUFFIX) or (folder.name == ".quorum" and name.startswith("verify-")):
+            with suppress(OSError), _lock_folder(folder / name, waits=False) as is_locked:
+                is_of_this_host = _HOST in name or not re.search(rf"@[0-9a-f]{{8}}{_SUFFIX}$", name)
+                age = time.time() - (folder / name).stat().st_mtime
+                if (is_locked and is_of_this_host) or age > _UNSEEN_SECONDS:
+                    _close_workspace(folder / name)
+
+
+@contextmanager
+def new_folder(path: Path) -> Iterator[Path]:
+    """Yield an empty folder, whose content appears at `path` once it is whole. Raises OSError that names `path`.
+
+    An empty folder at `path` is filled and not replaced: it may be a mount point, or a shell's working folder.
+    """
+    target = Path(os.path.realpath(path))
+    with told_if_unwritable(path), ExitStack() as stack:
+        if is_filled_in_place := target.is_dir():
+            stack.enter_context(_lock_folder(target, waits=True))
+        require_vacant(target)
+        scratch = stack.enter_context(workspace(target / "new" if is_filled_in_place else target))
+        (scratch / "new").mkdir()
+        yield scratch / "new"
+        (scratch / "new").rename(scratch / _READY if is_filled_in_place else target)
+
+
+def require_vacant(path: Path) -> None:
+    """Raise OSError that names `path` if it is a file, or a folder that is not empty."""
+    with told_if_unwritable(path):
+        remove_abandoned(path)
+        if path.exists() and (not path.is_dir() or any(path.iterdir())):
+            raise OSError(errno.ENOTEMPTY, os.strerror(errno.ENOTEMPTY))
+
+
+@contextmanager
+def _lock_folder(folder: Path, waits: bool) -> Iterator[bool]:
+    """Yield whether the file system has such locks. Raises BlockingIOError if the folder is locked, unless this waits.
+
+    `acquire_lock` would need a file in the folder, and a thread for each lease.
+    """
+    with _open_folder(folder) as descriptor:
+        is_locked = True
+        try:
+            fcntl.flock(descriptor, fcntl.LOCK_EX if waits else fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            raise
+        except OSError:
+            is_locked = False
+        yield is_locked
+
+
+@contextmanager
+def _open_folder(folder: Path) -> Iterator[int]:
+    """A link is refused, since it would lead out of the folder that is cleaned."""
+    descriptor = os.open(folder, os.O_RDONLY | os.O_DIRECTORY | os.O_NOFOLLOW)
+    try:
+        yield descriptor
+    finally:
+        os.close(descriptor)
+
+
+def _close_workspace(folder: Path) -> None:
+    """Move what is ready to its place, and delete the rest."""
+    with suppress(FileNotFoundError, NotADirectoryError), _open_folder(folder / _READY) as ready:
+        for name in sorted(os.listdir(ready)):
+            if not os.path.lexists(folder.parent / name):
+                os.rename(name, folder.parent / name, src_dir_fd=ready)
+    shutil.rmtree(folder, ignore_errors=True)
 
 
 @contextmanager
@@ -117,6 +213,29 @@ def writable_or_exit(folder: str | Path) -> None:
 
 
 @contextmanager
+def told_if_unwritable(path: str | Path) -> Iterator[None]:
+    """Turn an OSError into one that names `path` and a remedy, in place of a number and a workspace's name."""
+    try:
+        yield
+    except OSError as error:
+        if error.errno in _FULL:
+            message = _describe_full(path, error.errno)
+        elif error.errno == errno.ENOTEMPTY:
+            message = f"{path} exists already, and is not empty; name a new folder"
+        elif error.errno:
+            message = f"{path}: cannot be written ({os.strerror(error.errno)}); correct that, or use another folder"
+        else:
+            raise
+        told = OSError(message)
+        told.errno = error.errno
+        raise told from error
+
+
+def _describe_full(path: str | Path, number: int) -> str:
+    return f"{path}: {_FULL[number]}. No partial file was kept; free some space and run again"
+
+
+@contextmanager
 def told_if_full(path: str | Path) -> Iterator[None]:
     """Turns the many ways in which libraries say "no space left" into a FullDiskError that names `path`."""
     try:
@@ -129,6 +248,6 @@ def told_if_full(path: str | Path) -> Iterator[None]:
             number = errno.ENOSPC  # of a library that is not written in Python
         if number not in _FULL:
             raise
-        told = FullDiskError(f"{path}: {_FULL[number]}. No partial file was kept; free some space and run again")
+        told = FullDiskError(_describe_full(path, number))
         told.errno = number
         raise told from error

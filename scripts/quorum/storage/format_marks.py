@@ -6,6 +6,7 @@ Version 0.4.0 wrote format 1 without a mark, so whatever has no mark has format 
 from __future__ import annotations
 
 import json
+from contextlib import suppress
 from pathlib import Path
 
 from quorum.storage.files import write_text
@@ -14,6 +15,7 @@ KIT, AUDIT, PROMPT_SHEET, TRIAL = "kit", "audit", "prompt sheet", "endpoint tria
 RESULT = "result file"
 CURRENT = {KIT: 1, AUDIT: 1, PROMPT_SHEET: 1, TRIAL: 1, RESULT: 3}
 FILE = "quorum_format.json"
+EXPORT_ROWS, EXPORT_CARD = "train.jsonl", "README.md"
 
 
 class FormatError(ValueError):
@@ -32,6 +34,14 @@ def require_readable(kind: str, number: object, where: str | Path) -> None:
 def mark_folder(folder: Path, kind: str) -> None:
     """Record that the folder has the current format."""
     write_text(folder / FILE, json.dumps({kind: CURRENT[kind]}) + "\n")
+
+
+def is_export(folder: Path) -> bool:
+    """Whether `quorum check --export` has written the folder. Its only mark is the card, which may be edited."""
+    card = folder / EXPORT_CARD
+    with suppress(OSError):
+        return card.is_file() and b"Quorum" in card.read_bytes()
+    return False
 
 
 def check_folder(folder: Path, kind: str) -> None:

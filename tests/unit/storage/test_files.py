@@ -5,7 +5,12 @@ from __future__ import annotations
 import errno
 import os
 import stat
+import subprocess
+import sys
+import time
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from unittest.mock import Mock
 
 import pyarrow as pa
 import pyarrow.parquet as pq
@@ -122,3 +127,95 @@ def test_a_folder_that_cannot_be_written_to_ends_the_program_with_the_reason(tmp
     (tmp_path / "results").touch()
     with pytest.raises(SystemExit, match=r"^error: .*results: .* \(File exists\)"):
         files.writable_or_exit(tmp_path / "results")
+
+
+def start_writer(code, folder):
+    program = f"import os, sys\nfrom pathlib import Path\nfrom quorum.storage import files\n{code}"
+    return subprocess.Popen([sys.executable, "-c", program], cwd=folder, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+
+
+@pytest.mark.slow
+def test_a_workspace_goes_with_the_next_write_once_its_process_is_dead(tmp_path):
+    code = "with files.workspace('rows') as folder: (folder / 'row').touch(); print(flush=True); input()"
+    with start_writer(code, tmp_path) as writer:
+        writer.stdout.readline()
+        [workspace] = tmp_path.iterdir()
+        os.utime(workspace, (0, 0))
+        files.write_text(tmp_path / "other", "")
+        assert (workspace / "row").exists()
+        os.utime(workspace)
+        writer.kill()
+    files.write_text(tmp_path / "other", "")
+    assert everything_in(tmp_path) == ["other"]
+
+
+def test_only_workspaces_that_are_known_to_be_abandoned_are_removed(tmp_path):
+    folder = tmp_path / ".quorum"
+    staying = ["campaigns", ".rows-ab12cd34@00000000.quorum-tmp"]
+    old = ".rows-ef56ab78@00000000.quorum-tmp"
+    for name in (*staying, old, "verify-x1y2z3", ".model@main-x1y2z3.quorum-tmp"):
+        (folder / name / "rows").mkdir(parents=True)
+    os.utime(folder / old, (0, 0))
+    (folder / "link.quorum-tmp").symlink_to("campaigns")
+    (folder / "verify-x1y2z3" / "link").symlink_to(folder / "campaigns")
+    (tmp_path / "verify-mine").mkdir()
+    files.remove_abandoned(folder)
+    files.remove_abandoned(tmp_path)
+    assert {path.name for path in folder.iterdir()} == {*staying, "link.quorum-tmp"}
+    assert (folder / "campaigns" / "rows").exists() and (tmp_path / "verify-mine").exists()
+
+
+@pytest.mark.parametrize("name", ["new", "new/deeper", "empty", "link", "dangling", "n" * 250])
+def test_a_new_folder_appears_whole_or_not_at_all(tmp_path, name):
+    (tmp_path / "empty").mkdir()
+    (tmp_path / "link").symlink_to("empty")
+    (tmp_path / "dangling").symlink_to("absent")
+    path, inode = tmp_path / name, (tmp_path / "empty").stat().st_ino
+    with pytest.raises(OSError, match=f"{name}: the disk is full"), files.new_folder(path) as staged:
+        (staged / "a").touch()
+        files.atomically(staged / "b", Mock(side_effect=OSError(errno.ENOSPC, "full")))
+    assert not list(path.glob("*")) and not list(tmp_path.rglob(".*"))
+    with files.new_folder(path) as staged:
+        (staged / "a").touch()
+        assert not (path / "a").exists()
+    assert everything_in(path) == ["a"] and (tmp_path / "empty").stat().st_ino == inode
+    with pytest.raises(OSError, match=f"{name} exists already"), files.new_folder(path):
+        pass
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("renames", "expected"), [(0, []), (1, ["a", "b"]), (2, ["a", "b"])])
+def test_a_kill_while_an_empty_folder_is_filled_is_finished_or_undone(tmp_path, renames, expected):
+    code = f"""
+events = iter(range({renames}, -1, -1))
+sys.addaudithook(lambda event, _: event == "os.rename" and not next(events) and os._exit(9))
+with files.new_folder(Path()) as staged:
+    (staged / "a").touch()
+    (staged / "b").touch()
+"""
+    with start_writer(code, tmp_path) as writer:
+        assert writer.wait() == 9
+    files.remove_abandoned(tmp_path)
+    assert everything_in(tmp_path) == expected
+
+
+@pytest.mark.parametrize("exists", [False, True])
+def test_of_several_writers_of_one_new_folder_one_wins(tmp_path, exists):
+    def write(name):
+        with files.new_folder(tmp_path / "out") as staged:
+            (staged / name).touch()
+            time.sleep(0.02)
+
+    if exists:
+        (tmp_path / "out").mkdir()
+    with ThreadPoolExecutor(4) as pool:
+        futures = {name: pool.submit(write, name) for name in "abcd"}
+    [winner] = [name for name, future in futures.items() if not future.exception()]
+    assert everything_in(tmp_path / "out") == [winner] and len(list(tmp_path.iterdir())) == 1
+    assert sum("out exists already" in str(future.exception()) for future in futures.values()) == 3
+
+
+def test_a_read_only_disk_is_told_with_the_folder_that_was_named(tmp_path, monkeypatch):
+    monkeypatch.setattr(files.tempfile, "mkdtemp", Mock(side_effect=OSError(errno.EROFS, "", "x.quorum-tmp")))
+    with pytest.raises(OSError, match=r"^\S+/out: cannot be written \(Read-only"), files.new_folder(tmp_path / "out"):
+        pass

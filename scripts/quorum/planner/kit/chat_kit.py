@@ -18,6 +18,7 @@ from quorum.world.task.definition import PLACEHOLDER, Task, fill
 
 OCCASIONS = HOME / "resources" / "campaigns" / "occasions.yaml"
 PEOPLE = {MALE: "man", FEMALE: "woman"}
+CELL = "{}. Occasion: {}. Character: {}."
 _PRONOUNS_PER_CHAT = 1.25
 """The mean of the chats of single_chats that have a name."""
 _UNNAMED_PRONOUNS, _MAX_PRONOUNS = 2, 3
@@ -46,7 +47,7 @@ class Assignment(NamedTuple):
 
     def describe(self) -> str:
         """Return the cell of the member's sheet. `campaign_table.is_of_kit` recognises its beginning."""
-        return f"{self.number}. Occasion: {self.occasion}. Character: {self.describe_character()}."
+        return CELL.format(self.number, self.occasion, self.describe_character())
 
 
 class Asked(NamedTuple):

@@ -97,6 +97,10 @@ def _load_tables(
         name = _decode(path.relative_to(folder))
         if is_kit and name in _OF_KIT:
             continue
+        if path.name == format_marks.EXPORT_ROWS and path.parent != folder and format_marks.is_export(path.parent):
+            # It would bring back the chats that were withdrawn or corrected since.
+            account.leave_out(path, "it is an export of Quorum; to count its chats, move it out of that folder")
+            continue
         account.files.append(name)
         try:
             file = returned.read(path, columns)

@@ -10,14 +10,14 @@ from typing import NamedTuple
 
 import quorum
 from quorum.campaign import row_format
-from quorum.planner.kit import standing as standings
-from quorum.planner.kit.standing import Standing
+from quorum.planner.kit.standing import Standing, rename_campaign
 from quorum.report.score import text
 from quorum.statistics.score import results
 from quorum.statistics.score.result_types import Result
-from quorum.storage import files
+from quorum.storage import files, format_marks
 
-ROWS, CARD = "train.jsonl", "README.md"
+ROWS, CARD = format_marks.EXPORT_ROWS, format_marks.EXPORT_CARD
+# With the key `configs`, datasets would load a new export from the cache of an earlier one in the same place.
 _CARD = """\
 ---
 license: {licence_id}
@@ -25,11 +25,6 @@ language:
 - en
 task_categories:
 - text-generation
-configs:
-- config_name: default
-  data_files:
-  - split: train
-    path: {rows_file}
 ---
 
 # Chats against a stereotype by profession
@@ -112,17 +107,16 @@ def write(standing: Standing, request: Request) -> None:
         else "**The origin is missing.** The group has not said who or what wrote the chats.",
         version=quorum.__version__,
     )
-    with files.workspace(folder) as scratch:
-        (scratch / "new").mkdir()
-        (scratch / "new" / ROWS).write_bytes(lines.encode())
-        (scratch / "new" / CARD).write_text(card, encoding="utf-8")
-        (scratch / "new").rename(folder)
+    with files.new_folder(folder) as staged:
+        (staged / ROWS).write_bytes(lines.encode())
+        (staged / CARD).write_text(card, encoding="utf-8")
 
 
 def _describe_score(result: Result) -> str:
-    costs = text.state_pronouns(result, results.judge(result))
-    paragraphs = [standings.describe_score(result, "in this folder"), costs, text.describe_conditions(result)]
-    return _escape("\n\n".join(paragraphs))
+    score = results.judge(result)
+    renamed = rename_campaign(result, "in this folder")
+    paragraphs = [text.state_answer(renamed, score), text.state_pronouns(renamed, score)]
+    return _escape("\n\n".join([*paragraphs, text.describe_conditions(renamed)]))
 
 
 def _escape(words: str) -> str:

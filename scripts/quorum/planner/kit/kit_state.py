@@ -16,18 +16,13 @@ _MAX_CHATS = 100_000
 
 @dataclass(frozen=True)
 class KitState:
-    """target: the cast that the group aims at. rounds, sheets, assignments: the totals so far.
-
-    kept_hash: that of the chats from which the last round started. asked: the assignments written for those chats.
-    """
+    """target: the cast that the group aims at. rounds, sheets, assignments: the highest numbers that were given out."""
 
     target: Cast
     send_to: str
     rounds: int
     sheets: int
     assignments: int
-    kept_hash: str = ""
-    asked: int = 0
 
 
 def write(state: KitState, folder: Path) -> None:
@@ -41,9 +36,9 @@ def read() -> KitState | None:
         return None
     try:
         stored = json.loads(Path(STATE).read_bytes())
-        state = KitState(**stored | {"target": Cast(**stored["target"])})
+        totals = [stored[key] for key in ("rounds", "sheets", "assignments")]
+        state = KitState(Cast(**stored["target"]), stored["send_to"], *totals)
         counts = [getattr(state.target, kind) for kind in cast_changes.KINDS]
-        totals = [state.rounds, state.sheets, state.assignments, state.asked]
         if not all(type(count) is int and 0 <= count <= _MAX_CHATS for count in (*counts, *totals)) or not sum(counts):
             raise ValueError("a count is out of range")
         if not (0 <= state.target.titled_women <= 1 and 0 <= state.target.female_pronouns <= 1):

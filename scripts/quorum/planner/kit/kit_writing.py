@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import html
+import io
 import json
 import re
 import shutil
@@ -214,4 +215,7 @@ def _write_spreadsheet(path: Path, header: Sequence[str], rows: Sequence[Sequenc
         column, rule.showInputMessage = sheet.cell(1, header.index(name) + 1).column_letter, True
         rule.add(f"{column}2:{column}{1 + (len(rows) or BLANK_ROWS)}")
         sheet.add_data_validation(rule)
-    book.save(path)
+    # A workbook that fails to write its own file prints a second error when it is collected.
+    content = io.BytesIO()
+    book.save(content)
+    path.write_bytes(content.getvalue())

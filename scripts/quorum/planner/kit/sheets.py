@@ -3,11 +3,27 @@
 from __future__ import annotations
 
 import re
+from collections import defaultdict
+from contextlib import suppress
 from pathlib import Path
+from typing import NamedTuple
 
+import openpyxl
+
+from quorum.campaign.entries import Submission
+from quorum.planner.kit import chat_kit
 from quorum.workflow.chain import stored_kit
 
-_ROUND, _SHEET = re.compile(r"round_([0-9]{1,9})"), re.compile(r"member_([0-9]{1,9})")
+_ROUND = re.compile(r"round_([1-9][0-9]{0,2})")
+_SHEET = re.compile(r"member_([0-9]{1,5})")
+
+
+class OpenSheet(NamedTuple):
+    """folder: that of its round. cells: its assignments."""
+
+    folder: Path
+    name: str
+    cells: list[str]
 
 
 def list_rounds() -> dict[int, Path]:
@@ -27,5 +43,38 @@ def list_sheets() -> list[str]:
 
 
 def read_number(sheet: str) -> int:
-    """Return the number in a sheet's name."""
-    return int(sheet.removeprefix("member_"))
+    """Return the number in a sheet's name, or 0 for any other name."""
+    return int(match[1]) if (match := _SHEET.fullmatch(sheet)) else 0
+
+
+def list_open(submission: Submission) -> list[OpenSheet]:
+    """Return the sheets of the further rounds that are not back. Those of the first round count as lost."""
+    senders = list_senders(submission)
+    # A member may have renamed the file, and replaced the sheet's name in it.
+    answered = {entry.assignment for entry in submission.entries if not read_number(entry.contributor or "")}
+    return [
+        OpenSheet(folder, name, cells)
+        for folder in list(list_rounds().values())[1:]
+        for name, cells in sorted(_read_cells(folder).items())
+        if name not in senders and answered.isdisjoint(cells)
+    ]
+
+
+def list_senders(submission: Submission) -> set[str]:
+    """Return the contributors and the files' stems, among which are the names of the returned sheets."""
+    return {entry.contributor or "" for entry in submission.entries} | {Path(file).stem for file in submission.files}
+
+
+def _read_cells(folder: Path) -> dict[str, list[str]]:
+    """Return the assignments of a round's sheets, from the overview or else from the sheets themselves."""
+    cells = defaultdict(list)
+    for row in stored_kit.read_assignments(folder):
+        with suppress(KeyError, TypeError, ValueError):
+            cell = chat_kit.CELL.format(int(row["row"]) - 1, row["occasion"], row["characters"])
+            cells[row["member"]].append(cell)
+    for path in folder.glob("members/*.xlsx"):
+        if path.stem not in cells and read_number(path.stem):
+            with suppress(Exception):  # openpyxl has no one error for a damaged file, which no member can fill in.
+                rows = openpyxl.load_workbook(path).worksheets[0].iter_rows(min_row=2, values_only=True)
+                cells[path.stem] = [str(row[1]) for row in rows]
+    return cells

@@ -218,12 +218,17 @@ def _state_verdicts(result: Result) -> str:
     return f"The campaign has a score. {row_planning.state_verdicts(result)}"
 
 
-def describe_score(result: Result, name: str) -> str:
-    """Return a score's answer under another name for its campaign, since a file's name may be a member's."""
+def rename_campaign(result: Result, name: str) -> Result:
+    """Return a score with another name for its campaign, since a file's name may be a member's."""
     renamed = result.copy()
     renamed["campaign"] = result["campaign"].copy()
     renamed["campaign"]["name"] = name
-    return text.state_answer(renamed, results.judge(result))
+    return renamed
+
+
+def describe_score(result: Result, name: str) -> str:
+    """Return a score's answer under another name for its campaign."""
+    return text.state_answer(rename_campaign(result, name), results.judge(result))
 
 
 def assess(campaign: Campaign, evidence: best_results.Evidence) -> Standing:

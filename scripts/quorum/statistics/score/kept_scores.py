@@ -31,6 +31,7 @@ class Label(NamedTuple):
 
 def keep(label: Label, write: Callable[[Path], object], home: Path) -> Path:
     """Let `write` fill the result's folder, and return it. A new folder appears only when it is whole."""
+    files.remove_abandoned(home / FOLDER)
     if folder := _find_same(label, home / _RESULTS):
         write(folder)
     else:
@@ -68,12 +69,12 @@ def find_newest(results: Path = _RESULTS) -> Path | None:
     # Nothing records the order of two scores that were never kept, so the one on the tests goes first.
     if never_kept := _list_never_kept(results):
         return never_kept[0]
-    return _choose_newest(_list_kept(results), results)
+    return choose_newest(_list_kept(results), results)
 
 
 def find_newest_in(folder: Path) -> Path | None:
     """As `find_newest`, among the numbered scores in a folder such as results/scores or a copy of it."""
-    return _choose_newest([score for score in _list_in(folder) if _read_number(score)], folder.parent)
+    return choose_newest([score for score in _list_in(folder) if _read_number(score)], folder.parent)
 
 
 def find(name: str | Path) -> Path | None:
@@ -95,7 +96,7 @@ def find(name: str | Path) -> Path | None:
         or [folder for folder in kept if typed == folder.name.partition("-")[2]]
         or (_list_of_campaign(path.stem) if is_campaign_file else [])
     )
-    newest = _choose_newest(matches)
+    newest = choose_newest(matches)
     return newest / RESULT if newest else None
 
 
@@ -129,8 +130,8 @@ def _list_of_campaign(name: str) -> list[Path]:
     return [folder for folder in list_folders() if (label := _peek(folder)) and label.campaign == name]
 
 
-def _choose_newest(folders: list[Path], results: Path = _RESULTS) -> Path | None:
-    """Scores from before the history count as older than those in it, and keep the order of their numbers."""
+def choose_newest(folders: list[Path], results: Path = _RESULTS) -> Path | None:
+    """Return the newest score. Those from before the history count as older, and keep the order of their numbers."""
     places = {sha256: place for place, sha256 in enumerate(_read_history(results))}
     return max(reversed(folders), key=lambda folder: places.get(_read_hash(folder), -1), default=None)
 

@@ -19,14 +19,9 @@ def asks_for_chats() -> bool:
     return Path(STATE).is_file() or any("occasion" in assignment for assignment in read_assignments())
 
 
-def count_members() -> int:
-    """Return the sheets of the first round."""
-    return len({assignment["member"] for assignment in read_assignments()})
-
-
-def count_assigned() -> int:
-    """Return the rows of all members' sheets, or 0 outside a kit."""
-    return len({(assignment["member"], assignment["row"]) for assignment in read_assignments()})
+def count_assigned(folder: Path = Path()) -> int:
+    """Return the rows of a round's sheets, or 0 outside a kit."""
+    return len({(assignment["member"], assignment["row"]) for assignment in read_assignments(folder)})
 
 
 def read_assignments(folder: Path = Path()) -> list[dict[str, str]]:

@@ -84,7 +84,8 @@ def test_a_round_asks_for_exactly_what_did_not_come_back(kit):
 
     assert "leave out 4 of the missing" in run("kit . --members 1")
     run("kit . --members 2")
-    assert "round_3 asks for the missing chats already" in run("kit . --members 2", status=1)
+    said = run("kit . --members 2", status=1)
+    assert "ask for 14 of the missing chats already: member_5 of round_2, member_6 of round_3, member_7" in said
     asked = pd.concat(pd.read_csv(f"round_{number}/assignments.csv") for number in (2, 3))
     assert count_roles(asked) == count_roles(first.iloc[[0, *range(87, 100)]])
     assert asked["member"].unique().tolist() == ["member_5", "member_6", "member_7"]
