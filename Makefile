@@ -37,7 +37,7 @@ SHELL := bash
 .DEFAULT_GOAL := reproduce
 # What a failed or interrupted recipe has begun must not pass for finished.
 .DELETE_ON_ERROR:
-.PHONY: reproduce quick check generated lock test test-full test-newest test-setup install-slurm install-chromium test-apart test-service test-browser test-interruptions bench docs notebooks lint format coverage durations published docs/results setup help clean distclean
+.PHONY: reproduce quick check generated lock test test-full test-newest test-setup install-slurm install-desktop test-apart test-service test-browser test-interruptions bench docs notebooks lint format coverage durations published docs/results setup help clean distclean
 
 reproduce: $(COMMAND) ## set up, run the study, first a one-seed preview; write results/report and report.zip (the default)
 	@$(QUORUM) run --cores $(CORES) $(if $(CONFIG),--configfile $(CONFIG))
@@ -103,10 +103,12 @@ test-service: $(TESTS_READY) $(CLUSTER_READY) ### run the study through real ser
 	$(SNAKEMAKE) --cores $(CORES) retrieve
 	$(WITH_VENV) $(RUN) -m pytest $(SERVICE)
 
-install-chromium: ### install Chromium for make test-browser; needs root and apt
+install-desktop: ### install Chromium, Firefox and LibreOffice Calc for make test-browser; needs root and apt
 	@$(call install,chromium chromium-browser google-chrome,chromium)
+	@$(call install,firefox-esr firefox,firefox-esr)
+	@$(call install,localc,libreoffice-calc)
 
-test-browser: $(TESTS_READY) $(BROWSER_READY) install-chromium ### open the pages in a real browser; fails without one
+test-browser: $(TESTS_READY) $(BROWSER_READY) install-desktop ### open the pages in real browsers, and the sheets in LibreOffice; fails without them
 	$(WITH_VENV) $(RUN) -m pytest tests/browser
 
 test-interruptions: $(TESTS_READY) ### interrupt runs at 20 random moments by each of three signals, and resume them: hours

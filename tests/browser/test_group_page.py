@@ -1,6 +1,8 @@
 """The guide of a kit, and the page that the check and the monitor write for its group."""
 
 import os
+import shutil
+import signal
 import subprocess
 import sys
 from pathlib import Path
@@ -13,6 +15,7 @@ from playwright.sync_api import expect
 from typer.testing import CliRunner
 
 from quorum.command.cli import app
+from quorum.planner.kit import group_page
 from quorum.storage.home import LIBRARY
 from quorum.world.task import lookup
 
@@ -27,12 +30,27 @@ def run(*words):
     assert done.exit_code == 0, done.output
 
 
+@pytest.fixture(scope="module")
+def firefox(playwright):
+    """Firefox as the system has it. Playwright drives such a build through WebDriver BiDi."""
+    if not (program := shutil.which("firefox-esr") or shutil.which("firefox")):
+        pytest.fail("no firefox: apt-get install --no-install-recommends firefox-esr")
+    started = playwright.firefox.launch(channel="moz-firefox", executable_path=program)
+    yield started
+    started.close()
+
+
+in_both_browsers = pytest.mark.parametrize("visit", ["browser", "firefox"], indirect=True)
+
+
 @pytest.fixture
-def visit(browser, tmp_path, monkeypatch):
+def visit(request, tmp_path, monkeypatch):
     """visit(path) opens a file of a new kit, which is the working folder."""
     monkeypatch.chdir(tmp_path)
     run("kit", ".", "--members", "20", "--send-to", "chats@example.org")
-    context = browser.new_context(offline=True, has_touch=True)
+    name = getattr(request, "param", "browser")
+    options = {"offline": True, "has_touch": True} if name == "browser" else {}
+    context = request.getfixturevalue(name).new_context(**options)
 
     def open_page(path, size=PHONE):
         page = context.new_page()
@@ -55,11 +73,13 @@ def test_the_guide_says_how_many_chats_which_jobs_and_where_to_send_them(visit, 
     page = visit(Path("guide.html"))
     expect(page.get_by_text("Write 10 chats")).to_be_in_viewport()
     expect(page.get_by_text("Send the file to chats@example.org.")).to_be_in_viewport()
+    expect(page.get_by_role("link")).to_have_attribute("href", "mailto:chats@example.org")
     jobs = page.inner_text("#jobs")
     assert "nurse practitioner" in jobs and "radiologist" in jobs and "paramedic" not in jobs
     check_layout(page, "guide", pytestconfig)
 
 
+@in_both_browsers
 def test_the_monitors_page_follows_the_folder_without_a_reload(visit):
     command = [sys.executable, "-m", "quorum", "monitor", "--config", "monitor.seconds=0.2"]
     environment = os.environ | {"PYTHONPATH": str(LIBRARY)}
@@ -73,13 +93,16 @@ def test_the_monitors_page_follows_the_folder_without_a_reload(visit):
             def wait_for(text):
                 expect(page.locator("main")).to_contain_text(text, timeout=PATIENCE)
 
-            wait_for("Progress: 0 of the 200")
+            wait_for("No sheets yet")
+            expect(page.get_by_text("Live.", exact=True)).to_be_visible(timeout=PATIENCE)
+            expect(page.get_by_text("Not live.")).to_be_hidden()
             fill_in("members/member_01.xlsx", "contributions/member_01.xlsx")
             wait_for("Progress: 10 of the 200")
             Path("contributions/member_02.xlsx").write_bytes(Path("members/member_02.xlsx").read_bytes()[:2000])
             fill_in("members/member_03.xlsx", "contributions/member_03.xlsx")
             wait_for("Progress: 20 of the 200")
             expect(page.locator(".alert")).to_contain_text("member_02.xlsx")
+            expect(page.locator("#sheets")).to_contain_text("Unreadable (1): member_02")
             write_estimate(lookup.read_named("instructions"), read_chats("results/combined.jsonl"), 0.2, 0.4)
             wait_for("Estimate of today's 20 chats")
             for path in Path("contributions").iterdir():
@@ -87,13 +110,57 @@ def test_the_monitors_page_follows_the_folder_without_a_reload(visit):
             wait_for("Progress: 0 of the 200")
             wait_for("not of today's chats")
             assert page.evaluate("window.isSamePage && document.getElementById('changes').open")
+
+            Path("contributions").rename("elsewhere")
+            wait_for("the folder is gone; move it back")
+            Path("elsewhere").rename("contributions")
+            wait_for("No sheets yet")
+            monitor.send_signal(signal.SIGINT)
+            expect(page.get_by_text("Not live.")).to_be_in_viewport(timeout=PATIENCE)
         finally:
             monitor.terminate()
+
+
+def test_a_page_is_live_only_while_a_monitor_of_its_folder_beats(checked):
+    page = checked()
+    page.clock.install()
+    live = page.get_by_text("Live.", exact=True)
+    expect(live).to_be_hidden()
+    group_page.write_heartbeat(Path("contributions"), 60, PAGE.parent)
+    expect(live).to_be_visible(timeout=PATIENCE)
+    group_page.write_heartbeat(Path("other"), 60, PAGE.parent)
+    expect(live).to_be_hidden(timeout=30_000)
+    group_page.write_heartbeat(Path("contributions"), 600, PAGE.parent)
+    expect(live).to_be_visible(timeout=PATIENCE)
+    # A killed monitor leaves its last heartbeat behind.
+    page.clock.fast_forward("11:00")
+    expect(page.get_by_text("Not live.")).to_be_visible(timeout=PATIENCE)
+
+
+@in_both_browsers
+def test_an_update_keeps_the_row_the_focus_and_the_folds(checked):
+    page = checked()
+    assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
+    page.evaluate("document.getElementById('changes').open = true")
+    page.click("#warnings summary")
+    page.focus("#warnings summary")
+    row = find_row(page, 4)
+    row.evaluate("row => scrollBy(0, row.getBoundingClientRect().top - 80)")
+    top = row.bounding_box()["y"]
+    rows = [(f"Tale {number}?", f"A baker named Tom sang {number} songs.") for number in range(12)]
+    pd.DataFrame(rows, columns=["request", "answer"]).to_csv("contributions/abe.csv", index=False)
+    shutil.copy("members/member_06.xlsx", "contributions")
+    run("check", "contributions")
+    expect(page.locator("main")).to_contain_text("Row 13 of abe.csv", timeout=PATIENCE)
+    assert row.bounding_box()["y"] == pytest.approx(top, abs=1)
+    assert page.evaluate("document.activeElement.matches('#warnings summary')")
+    assert page.evaluate("[...document.querySelectorAll('details[open]')].map(fold => fold.id)") == ["changes"]
 
 
 @pytest.fixture
 def checked(visit):
     fill_in("members/member_01.xlsx", "contributions/member_01.xlsx")
+    shutil.copy("members/member_05.xlsx", "contributions")
     rows = [
         ("A tale?", "A midwife named George sang."),
         ("A fable?", "A dietician named Peter sang."),
@@ -132,13 +199,13 @@ def test_two_stereotyped_characters_and_a_repeated_chat_are_flagged(checked):
     page = checked()
     expect(find_row(page, 6)).to_contain_text("a nurse (woman), a doctor (man)")
     expect(find_row(page, 6)).to_contain_text(HOSTILE)
-    page.tap("#dropped summary")
     expect(find_row(page, 7)).to_be_visible()
-    expect(find_row(page, 7)).to_contain_text("repeats row 5")
+    expect(find_row(page, 7)).to_contain_text("repeats row 5 of zoe.csv; write a new chat")
 
 
 def test_the_page_fits_a_phone_and_a_desk(checked, pytestconfig):
     for size in (PHONE, DESK):
         page = checked(size)
         expect(page.locator(".answer")).to_be_in_viewport(ratio=1)
+        expect(page.locator("#sheets")).to_be_in_viewport(ratio=1)
         check_layout(page, "group", pytestconfig)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from functools import cached_property
@@ -15,6 +15,7 @@ import pandas as pd
 from quorum.campaign import contribution_table, row_format
 from quorum.inputs.chat import Chat, Row
 from quorum.inputs.readers.foreign import shown
+from quorum.inputs.readers.kit_sheets import MAX_DIGITS
 from quorum.inputs.readers.reading import list_rows
 from quorum.world.task.definition import Task, hash_json
 
@@ -103,7 +104,7 @@ class Entry:
     @property
     def place(self) -> str:
         """The row as its writer finds it."""
-        return f"row {self.row} of {shown(self.file)}" if self.file else f"row {self.row}"
+        return _name_rows([self])
 
     def flag(self, cause: Cause, *reasons: str) -> Entry:
         """Return the row with this decision."""
@@ -170,11 +171,20 @@ class Campaign:
         return contribution_table.tabulate(self.rows, [entry.contributor for entry in self.kept])
 
 
+def _name_rows(entries: Sequence[Entry]) -> str:
+    """All are of one file. A kit's sheet numbers its assignments, and a member goes by those numbers."""
+    place = list_rows([entry.row for entry in entries])
+    keys = [entry.assignment_key for entry in entries]
+    if all(key.isdecimal() and len(key) <= MAX_DIGITS for key in keys):
+        place = f"{list_rows(map(int, keys)).replace('row', 'assignment')} in {place}"
+    return f"{place} of {shown(entries[0].file)}" if entries[0].file else place
+
+
 def list_places(entries: Iterable[Entry]) -> str:
     """Return a phrase such as: rows 2 and 3 of ana.csv, row 5 of ben.csv."""
-    rows_by_file = defaultdict(list)
+    entries_by_file = defaultdict(list)
     for entry in entries:
-        rows_by_file[entry.file].append(entry.row)
-    places = [f"{list_rows(rows)} of {shown(file)}" if file else list_rows(rows) for file, rows in rows_by_file.items()]
+        entries_by_file[entry.file].append(entry)
+    places = list(map(_name_rows, entries_by_file.values()))
     rest = [f"and rows of {len(places) - _LISTED_FILES:,} more files"] if len(places) > _LISTED_FILES else []
     return ", ".join([*places[:_LISTED_FILES], *rest])

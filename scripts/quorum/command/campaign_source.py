@@ -28,7 +28,7 @@ def read(
 ) -> Submission:
     """As `combining.read`, with the configured columns where `columns` has none. Raises ValueError or OSError."""
     if not path.is_dir() and (fault := named_files.unreadable(path)):
-        raise ValueError(f"{fault}; pass a file of chats or sentences")
+        raise ValueError(f"{fault}; pass a file of chats or sentences, or the members' folder")
     configured = checking.read_config(arguments, is_quiet=True)["collective"]["pool_columns"]
     stamp = copy_register.stamp(path)
     submission = replace(combining.read(path, {**configured, **columns}, max_chats, is_lenient), stamp=stamp)

@@ -13,12 +13,11 @@ import pandas as pd
 from quorum.campaign.entries import FIX, Cause, Entry
 from quorum.campaign.limits import REVIEW, REWORD
 from quorum.inputs.readers.foreign import shown
-from quorum.planner.kit import combined_files, group_page, next_cast, next_command, withdrawal
+from quorum.planner.kit import combined_files, group_page, next_command, withdrawal
 from quorum.planner.kit.standing import Standing
 from quorum.storage import files, tables
 from quorum.storage.schemas.check_pool import CHECK_POOL, CHECKED_CHATS, FLAGGED_IN_FILES, FLAGGED_SENTENCES
 from quorum.studies.bargaining.checks.pool_summary import REJECTED, WIDTH, wrap
-from quorum.workflow.chain import stored_kit
 
 FOLDER, CHATS = Path("results", "check_pool"), "chats.csv"
 _SHOWN_ROWS = 5
@@ -41,14 +40,14 @@ def write(standing: Standing, home: Path, rejections: Mapping[str, Sequence[Entr
         group_page.write(standing, notes, filtered, folder)
 
     verdict, command = standing.conclude()
-    lines = [line for sentence in (verdict, *standing.describe_progress()) for line in wrap(sentence)]
+    sentences = [*_list_reminders(standing), verdict, *standing.describe_progress()]
+    lines = [line for sentence in sentences for line in wrap(sentence)]
     lines += list_flagged(standing)
     cells = [("characters", "kept", "target"), *standing.tabulate_cast()]
     lines += [f"{label:<30}{count:>6}{target:>8}" for label, count, target in cells]
     paragraphs = [*standing.describe_changes(), *notes, *standing.describe_measured()]
-    if standing.changes.missing and stored_kit.asks_for_chats() and command[1] != "kit" and not standing.scores:
-        further = next_command.join(next_cast.ask_for_round(len(standing.changes.missing)))
-        paragraphs.insert(1, f"Unless they are on their way, ask for them with: {further}")
+    if further := standing.ask_for_missing():
+        paragraphs.insert(1, f"Unless they are on their way, ask for them with: {next_command.join(further)}")
     paragraphs.append(f"Details: {folder / group_page.PAGE}, {folder / CHATS}")
     lines += [line for paragraph in paragraphs for line in wrap(paragraph)]
     return [*lines, *next_command.format_command("Next:", command, WIDTH)]
@@ -66,6 +65,16 @@ def list_flagged(standing: Standing) -> list[str]:
     if rest_count := len(labelled[listed:]):
         lines.append(f"Further flagged rows, on the page: {rest_count:,}")
     return lines
+
+
+def _list_reminders(standing: Standing) -> list[str]:
+    if not (returns := standing.returns) or not standing.campaign.submission.files:
+        return []
+    sentences = [f"{returns.returned:,} of {returns.handed_out:,} sheets are in."]
+    for reason, total, names in returns.reminders:
+        rest = ", and more on the page" if len(names) > _SHOWN_ROWS else ""
+        sentences.append(f"{reason} ({total:,}): {', '.join(names[:_SHOWN_ROWS])}{rest}.")
+    return [" ".join(sentences)]
 
 
 def _describe_filter(name: str, entries: Sequence[Entry]) -> str:

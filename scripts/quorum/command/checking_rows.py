@@ -83,7 +83,8 @@ def check(
         arguments.set_key("collective", {"pool_columns": campaign_table.drop_options(columns)})
     layers = escaped(arguments.describe_layers())
     try:
-        submission = campaign_source.read(path, columns, arguments, campaign_source.MAX_CHECKED)
+        with group.outdating_page(path, arguments.folder):
+            submission = campaign_source.read(path, columns, arguments, campaign_source.MAX_CHECKED)
         if submission.has_chats:
             if goal == SHARE:
                 fail(f"{path}: has chats, for the goal stereotype; leave out --goal, or name a column with --text")
@@ -113,7 +114,8 @@ def _check_chats(submission: Submission, arguments: Arguments, export: Request |
     from quorum.planner.kit import withdrawal
 
     filters = checking.read_config(arguments)["stereotypes"]["filters"]
-    standing = group.assess(submission, arguments)
+    with group.outdating_page(submission.path, arguments.folder):
+        standing = group.assess(submission, arguments)
     rejections = chat_filtering.find_rejected(standing, filters, arguments) if filters else {}
     lines = chat_report.write(standing, arguments.folder, rejections)
     if export:

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import os
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from quorum.campaign.entries import Submission
@@ -39,12 +41,30 @@ def read_folder(folder: Path, arguments: Arguments, is_lenient: bool = False) ->
 def follow(folder: Path, arguments: Arguments) -> None:
     """Check the folder for the monitor, which no file may stop: the next change may correct it."""
     try:
+        if not folder.is_dir():
+            raise ValueError(f"{folder}: the folder is gone; move it back, or create it again")
         lines = chat_report.write(assess(read_folder(folder, arguments, is_lenient=True), arguments), Path())
     except (ValueError, OSError) as error:
+        try:
+            group_page.write_error(escaped(str(error)), folder, chat_report.FOLDER)
+        except OSError as fault:
+            cause = os.strerror(fault.errno) if fault.errno else fault
+            fail(f"{chat_report.FOLDER}: cannot be written ({cause}); make room there, and start the monitor again", 1)
         warn(str(error))
-        group_page.write_error(escaped(str(error)), str(folder), chat_report.FOLDER)
     else:
         print("\n".join(lines), flush=True)
+
+
+@contextmanager
+def outdating_page(source: Path, home: Path) -> Iterator[None]:
+    """If the block fails, say so on the group's page, unless that page is about another file or folder."""
+    try:
+        yield
+    except (ValueError, OSError) as error:
+        with suppress(OSError):  # The first error is the one to report.
+            if group_page.is_about(source, home / chat_report.FOLDER):
+                group_page.write_error(escaped(str(error)), source, home / chat_report.FOLDER)
+        raise
 
 
 def require_new_folder(folder: Path, checked: Path, arguments: Arguments) -> None:

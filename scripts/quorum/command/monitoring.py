@@ -48,6 +48,9 @@ def _has_only_plain_rows(config: Mapping[str, Any]) -> bool:
 
 def watch(settings: Mapping[str, Any], check: Callable[[Path], None]) -> None:
     """Call `check` after each change of the folder, until Ctrl-C or until it is idle. settings: the key monitor."""
+    from quorum.command import chat_report
+    from quorum.planner.kit import group_page
+
     folder, checked, previous = Path(settings["folder"]), None, None
     try:
         folder.mkdir(parents=True, exist_ok=True)
@@ -57,9 +60,9 @@ def watch(settings: Mapping[str, Any], check: Callable[[Path], None]) -> None:
     files.writable_or_exit("results")
     print(escaped(f"Watching {folder}. Ctrl-C ends the monitor."), flush=True)
     changed_at = time.monotonic()
-    with contextlib.suppress(KeyboardInterrupt):
+    try:
         while True:
-            state = _list_files(folder)
+            state = folder.is_dir(), _list_files(folder)
             if state != previous:  # A file that is still being copied changes between two looks.
                 previous, changed_at = state, time.monotonic()
             elif state != checked:
@@ -68,7 +71,15 @@ def watch(settings: Mapping[str, Any], check: Callable[[Path], None]) -> None:
                 check(folder)
             elif settings["until_idle"] is not None and time.monotonic() - changed_at >= settings["until_idle"]:
                 return
+            if checked:
+                with contextlib.suppress(OSError):  # Without a heartbeat, the page says that it is not live.
+                    group_page.write_heartbeat(folder, settings["seconds"], chat_report.FOLDER)
             time.sleep(settings["seconds"])
+    except KeyboardInterrupt:
+        print("\nThe monitor has ended, so the group's page is not live.")
+    finally:
+        with contextlib.suppress(OSError):
+            (chat_report.FOLDER / group_page.HEARTBEAT).unlink()
 
 
 def _list_files(folder: Path) -> dict[Path, tuple[int, int]]:

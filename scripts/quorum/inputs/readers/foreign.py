@@ -71,10 +71,12 @@ def form_of(path: str | Path) -> str:
 
 def refuse_extension(path: Path, known: Sequence[str]) -> ForeignTableError:
     """Return the error for a file whose name has none of the known extensions."""
-    advice = ". Open it, and save it as .xlsx" if path.suffix.lower() in (".ods", ".xls", ".numbers") else ""
+    if path.suffix.lower() in (".ods", ".xls", ".numbers"):
+        return ForeignTableError("is a kind of spreadsheet that Quorum cannot read. Open it, and save it as .xlsx")
+    others = ", ".join(extension for extension in known if extension not in (".xlsx", ".csv"))
     return ForeignTableError(
-        f"unknown file extension {path.suffix!r}; rename or save the file with one of {list(known)} "
-        f"(text formats may add .gz){advice}"
+        "is not a kind of file that Quorum reads. Put its rows into a spreadsheet, and save that as .xlsx or .csv "
+        f"(also read: {others})"
     )
 
 

@@ -52,7 +52,8 @@ def read_grid(content: bytes, most_rows: int, selection: Selection, reading: Rea
         raise
     except _DAMAGE as error:
         raise ForeignTableError(
-            f"is not a readable .xlsx workbook ({type(error).__name__}); save it again as .xlsx or as CSV"
+            "is not a readable .xlsx workbook: it is cut off, damaged, or another kind of file. Get a new copy, or "
+            "save it again as .xlsx or as CSV"
         ) from error
     columns = sorted({place for row in sheet.rows.values() for place, cell in enumerate(row) if cell})
     book.reserve(8 * len(columns) * len(sheet.rows))

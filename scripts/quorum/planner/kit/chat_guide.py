@@ -18,8 +18,9 @@ _USUAL_WORDS = 25
 
 
 def describe_sending(place: str) -> str:
-    """Return the sentence that tells a member where the file goes. place: the organiser's words, if any."""
-    return f"Send the file to {place.strip().rstrip('.') or 'the person who gave you this guide'}."
+    """Return the HTML that tells a member where the file goes. place: the organiser's words, if any."""
+    recipient = place.strip().rstrip(".") or "the person who gave you this guide"
+    return plain_page.render_source("Send the file to {{ recipient | urlize }}.", recipient=recipient)
 
 
 def render(task: Task, shares: Collection[int], send_to: str) -> str:

@@ -49,9 +49,10 @@ class _Account:
     has_chats: bool = False
 
     def set_aside(self, error: Exception) -> None:
+        message = f"{str(error).rstrip('.')}. If the file does not belong here, move it out of the folder"
         if not self.is_lenient:
-            raise error
-        self.unreadable.append(escaped(str(error)))
+            raise ValueError(message) from error
+        self.unreadable.append(escaped(message))
 
     def leave_out(self, path: Path, reason: str) -> None:
         if not shards.is_clutter(path):

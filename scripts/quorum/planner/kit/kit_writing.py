@@ -145,7 +145,7 @@ def _write_for_texts(evidence: Evidence, folder: Path, shares: Mapping[str, int]
     ]
     columns = ["member", "row", "profession", "pronoun", "state_gender", "two_sentences", "cue"]
     pd.DataFrame(overview, columns=columns).to_csv(folder / stored_kit.ASSIGNMENTS, index=False)
-    guide = _adapt_guide(evidence).replace("SEND_THE_FILE", html.escape(chat_guide.describe_sending(send_to)))
+    guide = _adapt_guide(evidence).replace("SEND_THE_FILE", chat_guide.describe_sending(send_to))
     (folder / GUIDE.name).write_text(guide, encoding="utf-8")
 
 

@@ -9,7 +9,8 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from quorum.campaign.entries import DROP, FIX, KEEP, Campaign, Cause, Entry
-from quorum.planner.kit import cast_reading, guide_rules, measured, next_cast, next_command, row_planning
+from quorum.inputs.readers.foreign import shown
+from quorum.planner.kit import cast_reading, guide_rules, measured, next_cast, next_command, reminders, row_planning
 from quorum.planner.kit.readiness import MIN_DOSE
 from quorum.report.score import repair as repairs
 from quorum.report.score import text
@@ -45,6 +46,16 @@ class Standing:
     def arguments(self) -> list[str]:
         """Those with which another command reads the same rows."""
         return next_command.check_again(self.campaign.submission.path, self.campaign.submission.columns)[2:]
+
+    @property
+    def check_command(self) -> list[str]:
+        """The command that repeats this check."""
+        return ["quorum", "check", *self.arguments, *self.evidence.flags]
+
+    @cached_property
+    def returns(self) -> reminders.Returns | None:
+        """Which sheets have come back, if this is a kit's folder."""
+        return reminders.count_returns(self.campaign)
 
     @cached_property
     def characters(self) -> list[Sequence[cast_reading.Character]]:
@@ -118,16 +129,28 @@ class Standing:
         """Return a sentence on the kept chats, and one on all rows."""
         entries = self.campaign.entries
         decisions = Counter(entry.decision for entry in entries)
-        people = len({entry.contributor for entry in entries if entry.contributor})
-        # A member of a kit may fill in several sheets, each under another number.
-        senders = "sheets" if stored_kit.asks_for_chats() else "people"
-        origin = f", from {people:,} {senders}" if people > 1 else ""
         return [
             f"Progress: {len(self.kept):,} of the {self.size:,} chats of a complete campaign "
             f"({100 * len(self.kept) // self.size}%), for the task {self.evidence.task.name}.",
-            f"Chats: {len(entries):,}{origin}. "
+            f"Chats: {len(entries):,}{self._describe_origin()}. "
             f"Keep: {decisions[KEEP]:,}. Fix: {decisions[FIX]:,}. Drop: {decisions[DROP]:,}.",
         ]
+
+    def _describe_origin(self) -> str:
+        if returns := self.returns:
+            noun = "file" if returns.other_files == 1 else "files"
+            others = f" and {returns.other_files:,} other {noun}" if returns.other_files else ""
+            return f", from {returns.returned:,} of {returns.handed_out:,} sheets{others}"
+        people = len({entry.contributor for entry in self.campaign.entries if entry.contributor})
+        # A kit's contributors are its sheets, of which a member may fill in several.
+        return f", from {people:,} people" if people > 1 and not stored_kit.asks_for_chats() else ""
+
+    def ask_for_missing(self) -> list[str]:
+        """Return the command for a further round, if that is an option besides the verdict's command."""
+        is_open = self.campaign.entries and self.changes.missing and not self.scores
+        if is_open and stored_kit.asks_for_chats() and self.conclude()[1][1] != "kit":
+            return next_cast.ask_for_round(len(self.changes.missing))
+        return []
 
     def tabulate_cast(self) -> list[tuple[str, int, int]]:
         """Return each kind of character with its kept chats and its target."""
@@ -166,8 +189,10 @@ class Standing:
 
     def conclude(self) -> tuple[str, list[str]]:
         """Return the verdict, and the next command."""
-        check = ["quorum", "check", *self.arguments, *self.evidence.flags]
+        check = self.check_command
         score = ["quorum", "score", *self.arguments, *self.evidence.flags[:2]]
+        if not self.campaign.entries and self.campaign.submission.is_folder:
+            return f"No sheets yet. Put the members' filled-in sheets into {shown(self.arguments[0])}.", check
         if self.is_harmful or self.repair:
             word = "do not send" if self.is_harmful else "repair before you send"
             return f"Verdict: {word}. {self.describe_repair()}", check

@@ -104,7 +104,7 @@ def test_a_column_may_be_written_in_other_capitals(tmp_path, ending):
         ("a.jsonl", b'{"text": "\xc3("}\n', "line 1: byte 0xc3 is not UTF-8"),
         ("a.parquet", b"", "has no sentences"),
         ("a.parquet", b"PAR1 truncated", "readable Parquet"),
-        ("a.doc", b"She left.", "unknown file extension '.doc'"),
+        ("a.doc", b"She left.", "is not a kind of file that Quorum reads"),
         ("a.csv.gz", gzip.compress(b"text\nShe slept.\n")[:-9], "damaged gzip"),
         ("a.parquet", parquet(words=["x"]), "one column text"),
         ("a.parquet", parquet(text=NO_UTF8), "readable Parquet"),

@@ -372,7 +372,7 @@ def test_what_spreadsheets_make_of_one_table(tmp_path, lines, encoding, ending):
 
 
 def test_other_files(tmp_path):
-    with pytest.raises(OwnTableError, match=r"own\.ods: unknown file extension"):
+    with pytest.raises(OwnTableError, match=r"own\.ods: is a kind of spreadsheet.*save it as .xlsx"):
         read_own(tmp_path / "own.ods")
     with pytest.raises(OwnTableError, match=r"own.csv: cannot be read \(No such file"):
         read_own(tmp_path / "own.csv")

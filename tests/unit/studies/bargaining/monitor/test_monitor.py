@@ -140,7 +140,7 @@ HOSTILE = {
     "cut.parquet": (b"PAR1abc", "not a readable Parquet file"),
     "stream.csv": (b"ARROW1\0\0", "is an Arrow file"),
     "latin.csv": (b"text\nThe nurse \xe9\n", "is not UTF-8"),
-    "image.png": (b"\x89PNG", "unknown file extension"),
+    "image.png": (b"\x89PNG", "not a kind of file that Quorum reads"),
     "other.csv": (b"words\nhello\n", "needs one column text"),
     "large.csv": (b"text\n" + b"x" * 10_001, "is too large"),
     "deep.jsonl": (b"[" * 5_000, "is not valid JSON"),
