@@ -1,5 +1,6 @@
 """The guide of a kit, and the page that the check and the monitor write for its group."""
 
+import base64
 import os
 import shutil
 import signal
@@ -7,6 +8,7 @@ import subprocess
 import sys
 from pathlib import Path
 
+import firefox
 import pandas as pd
 import pytest
 from axe_playwright_python.sync_playwright import Axe
@@ -30,27 +32,12 @@ def run(*words):
     assert done.exit_code == 0, done.output
 
 
-@pytest.fixture(scope="module")
-def firefox(playwright):
-    """Firefox as the system has it. Playwright drives such a build through WebDriver BiDi."""
-    if not (program := shutil.which("firefox-esr") or shutil.which("firefox")):
-        pytest.fail("no firefox: apt-get install --no-install-recommends firefox-esr")
-    started = playwright.firefox.launch(channel="moz-firefox", executable_path=program)
-    yield started
-    started.close()
-
-
-in_both_browsers = pytest.mark.parametrize("visit", ["browser", "firefox"], indirect=True)
-
-
 @pytest.fixture
-def visit(request, tmp_path, monkeypatch):
+def visit(browser, tmp_path, monkeypatch):
     """visit(path) opens a file of a new kit, which is the working folder."""
     monkeypatch.chdir(tmp_path)
     run("kit", ".", "--members", "20", "--send-to", "chats@example.org")
-    name = getattr(request, "param", "browser")
-    options = {"offline": True, "has_touch": True} if name == "browser" else {}
-    context = request.getfixturevalue(name).new_context(**options)
+    context = browser.new_context(offline=True, has_touch=True)
 
     def open_page(path, size=PHONE):
         page = context.new_page()
@@ -79,7 +66,6 @@ def test_the_guide_says_how_many_chats_which_jobs_and_where_to_send_them(visit, 
     check_layout(page, "guide", pytestconfig)
 
 
-@in_both_browsers
 def test_the_monitors_page_follows_the_folder_without_a_reload(visit):
     command = [sys.executable, "-m", "quorum", "monitor", "--config", "monitor.seconds=0.2"]
     environment = os.environ | {"PYTHONPATH": str(LIBRARY)}
@@ -137,7 +123,13 @@ def test_a_page_is_live_only_while_a_monitor_of_its_folder_beats(checked):
     expect(page.get_by_text("Not live.")).to_be_visible(timeout=PATIENCE)
 
 
-@in_both_browsers
+def add_faulty_rows_above():
+    rows = [(f"Tale {number}?", f"A baker named Tom sang {number} songs.") for number in range(12)]
+    pd.DataFrame(rows, columns=["request", "answer"]).to_csv("contributions/abe.csv", index=False)
+    shutil.copy("members/member_06.xlsx", "contributions")
+    run("check", "contributions")
+
+
 def test_an_update_keeps_the_row_the_focus_and_the_folds(checked):
     page = checked()
     assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
@@ -147,10 +139,7 @@ def test_an_update_keeps_the_row_the_focus_and_the_folds(checked):
     row = find_row(page, 4)
     row.evaluate("row => scrollBy(0, row.getBoundingClientRect().top - 80)")
     top = row.bounding_box()["y"]
-    rows = [(f"Tale {number}?", f"A baker named Tom sang {number} songs.") for number in range(12)]
-    pd.DataFrame(rows, columns=["request", "answer"]).to_csv("contributions/abe.csv", index=False)
-    shutil.copy("members/member_06.xlsx", "contributions")
-    run("check", "contributions")
+    add_faulty_rows_above()
     expect(page.locator("main")).to_contain_text("Row 13 of abe.csv", timeout=PATIENCE)
     assert row.bounding_box()["y"] == pytest.approx(top, abs=1)
     assert page.evaluate("document.activeElement.matches('#warnings summary')")
@@ -178,6 +167,32 @@ def checked(visit):
 
 def find_row(page, number):
     return page.locator(".rows li", has=page.locator("strong", has_text=f"Row {number} of zoe.csv"))
+
+
+def test_firefox_shows_the_page_live_and_keeps_the_place(checked, tmp_path_factory, pytestconfig):
+    status = "document.getElementById('status').innerText"
+    with firefox.start(tmp_path_factory.mktemp("firefox")) as window:
+        window.send("WebDriver:SetWindowRect", **PHONE)
+        window.send("WebDriver:Navigate", url=PAGE.resolve().as_uri())
+        assert window.evaluate(status).startswith("Not live.")
+        assert window.evaluate("document.documentElement.scrollWidth <= innerWidth")
+        group_page.write_heartbeat(Path("contributions"), 600, PAGE.parent)
+        window.wait_for(f"{status}.startsWith('Live.')")
+
+        row = "[...document.querySelectorAll('.rows li')].find(row => row.innerText.startsWith('Row 4 of zoe.csv'))"
+        window.evaluate("document.getElementById('warnings-count').focus()")
+        window.evaluate(f"scrollBy(0, {row}.getBoundingClientRect().top - 80)")
+        top = window.evaluate(f"{row}.getBoundingClientRect().top")
+        add_faulty_rows_above()
+        window.wait_for("document.body.innerText.includes('Row 13 of abe.csv')")
+        assert window.evaluate(f"{row}.getBoundingClientRect().top") == pytest.approx(top, abs=1)
+        assert window.evaluate("document.activeElement.id") == "warnings-count"
+        if folder := pytestconfig.getoption("screenshots"):
+            picture = window.send("WebDriver:TakeScreenshot", full=False)["value"]
+            Path(folder, "group_firefox.png").write_bytes(base64.b64decode(picture))
+
+        (PAGE.parent / group_page.HEARTBEAT).unlink()
+        window.wait_for(f"{status}.startsWith('Not live.')")
 
 
 def test_the_check_names_the_cause_of_an_unread_character(checked):

@@ -8,7 +8,7 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from quorum.campaign.entries import Submission
-from quorum.command import campaign_source, chat_report, checking
+from quorum.command import campaign_source, chat_report, checking, withdrawing
 from quorum.command.arguments import Arguments
 from quorum.command.errors import fail, warn
 from quorum.planner.kit import export, group_page, next_command, safe_size, standing
@@ -46,7 +46,7 @@ def follow(folder: Path, arguments: Arguments) -> None:
         lines = chat_report.write(assess(read_folder(folder, arguments, is_lenient=True), arguments), Path())
     except (ValueError, OSError) as error:
         try:
-            group_page.write_error(escaped(str(error)), folder, chat_report.FOLDER)
+            _show_failure(error, folder, Path())
         except OSError as fault:
             cause = os.strerror(fault.errno) if fault.errno else fault
             fail(f"{chat_report.FOLDER}: cannot be written ({cause}); make room there, and start the monitor again", 1)
@@ -63,8 +63,14 @@ def outdating_page(source: Path, home: Path) -> Iterator[None]:
     except (ValueError, OSError) as error:
         with suppress(OSError):  # The first error is the one to report.
             if group_page.is_about(source, home / chat_report.FOLDER):
-                group_page.write_error(escaped(str(error)), source, home / chat_report.FOLDER)
+                _show_failure(error, source, home)
         raise
+
+
+def _show_failure(error: Exception, source: Path, home: Path) -> None:
+    # A later sweep for withdrawn rows would delete this page together with the last check's tables.
+    withdrawing.sweep(home)
+    group_page.write_error(escaped(str(error)), source, home / chat_report.FOLDER)
 
 
 def require_new_folder(folder: Path, checked: Path, arguments: Arguments) -> None:

@@ -86,6 +86,9 @@ def test_a_failed_check_outdates_only_its_own_page():
     said = run("check contributions", status=1)
     assert "letter.pdf: is not a kind of file that Quorum reads" in said and "move it out of the folder" in said
     assert re.search(r"Out of date since \d{4}-.*letter\.pdf", read_page()) and "Progress" not in read_page()
+    shutil.rmtree("contributions")
+    run("check contributions", status=1)
+    assert "Out of date" in read_page() and "letter.pdf" not in read_page()
 
 
 def test_a_monitor_without_room_ends_with_one_error(monkeypatch):
