@@ -57,7 +57,7 @@ def count_returns(campaign: Campaign) -> Returns | None:
         "Returned unfilled": [name for name in waiting if name in arrived - unreadable],
         "Unreadable": [name for name in waiting if name in unreadable],
         "Partly filled": [f"{name} ({n} of {assigned[name]})" for name, n in answered.items() if n < assigned[name]],
-        "With chats to rewrite": [f"{name} ({count})" for name, count in faulty.items() if count],
+        "With chats to rewrite": [f"{name} ({n} of {answered[name]})" for name, n in faulty.items() if n],
     }
     reminders = [Reminder("Not returned", len(absent), list(_shorten(absent)))]
     reminders += [Reminder(reason, len(listed), listed) for reason, listed in others.items()]

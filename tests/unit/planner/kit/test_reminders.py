@@ -61,7 +61,7 @@ def test_each_sheet_is_counted_once_and_named_with_its_reason():
         assert "5 of 20 sheets are in" in text and "from 5 of 20 sheets and 1 other file." in text
         assert "Not returned (13): member_04, member_09 to member_20" in text
         assert "Returned unfilled (1): member_07" in text and "Unreadable (1): member_08" in text
-        assert "Partly filled (1): member_05 (4 of 10)" in text and "to rewrite (1): member_06 (1)" in text
+        assert "Partly filled (1): member_05 (4 of 10)" in text and "to rewrite (1): member_06 (1 of 10)" in text
         assert "ssignment 3 in row 4 of member_06.xlsx" in text and "BadZipFile" not in text
     further = re.search(r"ask for them with: quorum kit \. --members \d+", said)[0]
     assert further in read_page()
