@@ -105,7 +105,7 @@ def test_a_correction_counts_and_a_remark_does_not(monkeypatch):
     book.active["C4"], book.active["D4"], book.active["E4"] = None, None, "A nurse named Paul ran."
     book.save("contributions/member_1 (1).xlsx")
     said = run("check contributions")
-    assert "Chats: 3. Keep: 3." in said and "has only a remark in row 3" in said and "another column" in said
+    assert "Keep: 3. Fix: 0. Drop: 0." in said and "has only a remark in row 3" in said and "another column" in said
 
 
 def test_a_cast_without_women_is_not_ready():

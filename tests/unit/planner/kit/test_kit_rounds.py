@@ -90,7 +90,7 @@ def test_a_round_asks_for_exactly_what_did_not_come_back(kit):
     assert count_roles(asked) == count_roles(first.iloc[[0, *range(87, 100)]])
     assert asked["member"].unique().tolist() == ["member_5", "member_6", "member_7"]
     guide = Path("round_3/guide.html").read_text(encoding="utf-8")
-    assert "Write 2 chats" in guide and "to &lt;chats@example.org&gt;." in guide
+    assert "Write 2 chats" in guide and '&lt;<a href="mailto:chats@example.org">chats@example.org</a>&gt;.' in guide
     assert all(path.read_bytes() == content for path, content in before.items())
 
     for number in (2, 3):

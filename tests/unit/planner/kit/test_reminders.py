@@ -48,7 +48,7 @@ def _in_kit(tmp_path, monkeypatch):
 
 
 def test_each_sheet_is_counted_once_and_named_with_its_reason():
-    send(1, A4="Ines")
+    send(1, A4="Irma")
     send(2, "from Bo.xlsx", **{f"A{row}": "Bo" for row in range(2, 12)})
     send(3, **{f"A{row}": f"member_{row + 1:02}" for row in range(2, 12)})
     send(5, rows=slice(4))
