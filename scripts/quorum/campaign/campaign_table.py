@@ -26,6 +26,7 @@ from quorum.inputs.readers import (
 from quorum.inputs.readers.foreign import is_missing
 from quorum.inputs.readers.header import SAMPLE_ROWS
 from quorum.inputs.readers.kit_sheets import GENERAL_HEADINGS, TASKS
+from quorum.inputs.readers.names import same_form
 from quorum.inputs.readers.prose import is_prose
 from quorum.inputs.readers.reading import Selection, list_names, quote
 from quorum.inputs.readers.submitted_files import NoSentencesError, SubmissionError
@@ -98,7 +99,7 @@ def get_invented(record: record_stream.Record) -> object:
 
 def name_contributor(cell: object) -> str | None:
     """Return a cell's contributor, or None if it is empty."""
-    name = "" if is_missing(cell) else str(cell).strip()
+    name = "" if is_missing(cell) else same_form(str(cell)).strip()
     # A column of whole numbers with a gap is read as 1.0, 2.0 and so on.
     return escaped(name.removesuffix(".0")) or None
 
@@ -108,9 +109,14 @@ def drop_options(columns: Mapping[str, Any]) -> dict[str, Any]:
     return {key: value for key, value in columns.items() if key not in OPTIONS}
 
 
+def get_assignment(record: record_stream.Record) -> str:
+    """Return a row's assignment with single spaces, which a form or a paste may have changed."""
+    return " ".join(str(record.get(ASSIGNMENT, "")).split())
+
+
 def is_of_kit(record: record_stream.Record) -> bool:
     """Whether a row is one of a kit's assignments."""
-    return bool(re.match(r"\d+\. Occasion: ", str(record.get(ASSIGNMENT, ""))))
+    return bool(re.match(r"\d+\. Occasion: ", get_assignment(record)))
 
 
 def _has_chat(record: record_stream.Record) -> bool:

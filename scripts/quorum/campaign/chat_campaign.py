@@ -10,7 +10,15 @@ from quorum.campaign.campaign_table import ASSIGNMENT, LIKE_ANSWER, LIKE_REQUEST
 from quorum.campaign.entries import Cause, Entry
 from quorum.campaign.review import chats as chat_review
 from quorum.inputs.chat import Chat, Row
-from quorum.inputs.readers import chat_rows, chat_tables, escapes, form_responses, record_stream
+from quorum.inputs.readers import (
+    chat_rows,
+    chat_tables,
+    escapes,
+    form_responses,
+    kit_sheets,
+    message_lists,
+    record_stream,
+)
 from quorum.inputs.readers.accounting import Account
 from quorum.inputs.readers.reading import list_names, list_rows, quote
 
@@ -37,7 +45,7 @@ def parse(table: Table, file: str = "") -> tuple[list[Entry], list[str]]:
     entries = []
     for number in (number for number in records if number in rows or number in faults):
         record = records[number]
-        assignment = str(record.get(ASSIGNMENT, ""))
+        assignment = campaign_table.get_assignment(record)
         numbered = _NUMBERED.match(assignment)
         invented = campaign_table.get_invented(record)
         general = campaign_table.get_cell(record, accepting.GENERAL_HEADINGS)
@@ -100,7 +108,7 @@ def _parse_responses(
         responses[number] = parsed
         if ASSIGNMENT in record:
             author = form_responses.name_respondent(record, contributors[number])
-            assignment = " ".join(str(record[ASSIGNMENT]).split())
+            assignment = campaign_table.get_assignment(record)
             if campaign_table.is_of_kit(record) or (author and assignment[:1].isdecimal()):
                 assignments[number] = author, assignment
     remarks = {number for number in assignments if len(row_format.join(responses[number].content).split()) < MIN_WORDS}
@@ -112,8 +120,12 @@ def _parse_responses(
 
 def _is_open(record: record_stream.Record, agent: str) -> bool:
     """Whether a row is a kit's assignment in which the member has written nothing."""
-    is_untouched = str(record.get(ASSIGNMENT)).endswith(").") and len(str(record.get("invented", "")).split()) <= 1
-    return campaign_table.is_of_kit(record) and is_untouched and not record.keys() - {ASSIGNMENT, agent, "invented"}
+    if not (campaign_table.is_of_kit(record) and campaign_table.get_assignment(record).endswith(").")):
+        return False
+    words = {key: len(str(cell).split()) for key, cell in record.items() if key not in (ASSIGNMENT, agent)}
+    has_part = any(words.get(key) for key in (*message_lists.REQUESTS, *message_lists.ANSWERS))
+    # A mark such as "to do" in a column of the organiser's is no misplaced chat.
+    return not has_part and all(count < kit_sheets.MIN_WORDS for count in words.values())
 
 
 def _parse_record(record: record_stream.Record) -> chat_rows.Parsed:

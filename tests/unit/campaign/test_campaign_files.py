@@ -149,3 +149,29 @@ def test_members_files_with_the_same_range_all_count(tmp_path, names):
     download(tmp_path / names[0], range(1, 4), 0, "", modified=1000)
     download(tmp_path / names[1], range(4, 7), 0, "", modified=2000)
     assert sorted(read(tmp_path)) == TEXTS[1:7]
+
+
+def fill_in(path, assignment, answer, **cells):
+    """Write a kit's sheet in which only the first of two assignments is answered."""
+    assignments = [assignment, "2. Occasion: a ferry. Character: a pilot (woman). "]
+    rows = {"agent": "member_1", "assignment": assignments, "request": [REQUESTS[0], " "], "answer": [answer, None]}
+    pd.DataFrame(rows | cells).to_csv(path, index=False)
+
+
+@pytest.mark.parametrize("spacing", [" {} ", "{}\n", "\u00a0{}"])
+def test_spaces_in_a_sheet_neither_hide_an_assignment_nor_answer_it(tmp_path, spacing):
+    assignment = "1. Occasion: a depot. Character: a porter (woman)."
+    fill_in(tmp_path / "member_1.csv", assignment, TEXTS[1])
+    fill_in(tmp_path / "member_1 (1).csv", spacing.format(assignment.replace(" ", "\u00a0")), TEXTS[0])
+    assert read(tmp_path) == CHATS[:1]
+
+
+@pytest.mark.parametrize(("note", "expected"), [("to do", CHATS[:1]), (TEXTS[2], [CHATS[0], None])])
+def test_a_short_note_is_no_answer_in_another_column(tmp_path, note, expected):
+    fill_in(tmp_path / "a.csv", "1. Occasion: a depot. Character: a porter (woman).", TEXTS[0], progress=note)
+    assert read(tmp_path / "a.csv") == expected
+
+
+def test_a_contributors_accents_are_stored_as_those_of_the_chats(tmp_path):
+    file = save(tmp_path, "a.csv", request=REQUESTS, answer=TEXTS, agent="Rene\u0301e")
+    assert combining.read(file, {}).entries[0].contributor == "Ren\u00e9e"

@@ -49,12 +49,12 @@ def test_any_table_may_have_capitals_in_its_columns(convert, tmp_path):
 @pytest.mark.parametrize(
     "rows", [ROWS, [{"request": f"Who is nurse {n}?", "answer": "He is Omar."} for n in range(20)]]
 )
-def test_the_rows_are_parsed_once(rows, retrieved_folder, monkeypatch):
-    parsers = [Mock(wraps=foreign.json_rows), Mock(wraps=record_stream.stream_records)]
+def test_rows_in_memory_pass_no_parser(rows, retrieved_folder, monkeypatch):
+    parsers = [Mock(wraps=foreign.json_rows), Mock(wraps=record_stream.stream_objects)]
     monkeypatch.setattr(foreign, "json_rows", parsers[0])
-    monkeypatch.setattr(record_stream, "stream_records", parsers[1])
+    monkeypatch.setattr(record_stream, "stream_objects", parsers[1])
     assert len(evaluating._accept(evaluating._read_rows(rows), lookup.read_named("clinicians"), ROOT).kept) == 20
-    assert sum(parser.call_count for parser in parsers) == (1 if rows is ROWS else 0)  # Chats stay in memory.
+    assert sum(parser.call_count for parser in parsers) == 0
 
 
 @pytest.mark.parametrize("arguments", [{"seeds": 0}, {"seeds": [1, 1]}, {"task": "version-2"}, {"model": "nowhere"}])

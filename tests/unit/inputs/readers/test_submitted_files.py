@@ -209,3 +209,14 @@ def test_a_column_of_senders_that_is_named_must_be_there(tmp_path):
     assert read_submission(lines, agent="sender")["agent"].tolist() == ["ada", None]
     with pytest.raises(SubmissionError, match="one column sendr"):
         read_submission(lines, agent="sendr")
+
+
+@pytest.mark.slow
+def test_a_long_value_that_repeats_is_measured_before_it_is_decoded(tmp_path, monkeypatch):
+    texts = pa.DictionaryArray.from_arrays(pa.array([0] * 5000), pa.array(["a" * 9_000_000]))
+    pq.write_table(
+        pa.table({"text": texts}), tmp_path / "a.parquet", store_schema=False, dictionary_pagesize_limit=10**8
+    )
+    monkeypatch.setattr(limits, "MOST_BYTES", 20_000_000)
+    with pytest.raises(SubmissionError, match="when decoded"):
+        read_submission(tmp_path / "a.parquet")
