@@ -91,7 +91,7 @@ install = command -v $(1) > /dev/null || { apt-get update && DEBIAN_FRONTEND=non
 test-setup: $(TESTS_READY) $(CLUSTER_READY) $(BROWSER_READY) ### only install the packages and retrieve the data of the tests
 	$(WITH_VENV) $(RUN) -m snakemake retrieve --cores $(CORES) --configfile config/full.yaml
 
-test-apart: $(TESTS_READY) ### whole runs: reruns, damaged files, full disks, interruptions, long streams, use as a module; 90 minutes
+test-apart: $(TESTS_READY) ### what is too slow for CI: all studies on the real model, full disks, two runs at once, interruptions, long streams
 	$(SNAKEMAKE) --cores $(CORES) retrieve
 	$(WITH_VENV) $(RUN) -m pytest tests/workflow -m apart --numprocesses 2 --dist loadfile
 

@@ -1,4 +1,4 @@
-"""Folders in which the workflow is tried; the real run is done once for all tests that look at it or spoil a copy."""
+"""Folders in which the workflow is tried; a whole run is done once for all tests that look at it or spoil a copy."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ import os
 from collections.abc import Callable
 from functools import cache
 from pathlib import Path
+from subprocess import CompletedProcess
 
 import pandas as pd
 import pytest
@@ -46,18 +47,37 @@ def supplied(unused) -> Path:
 
 
 @pytest.fixture(scope="session")
-def finished(tmp_path_factory, worker_id) -> Path:
-    """A whole run of tiny.yaml on the real model, and of the studies beside it; nobody changes it."""
-    # Parallel workers share one run: the first one makes it, and the others wait for the lock.
+def finished(tmp_path_factory, worker_id, forked) -> Path:
+    """A whole run of tiny.yaml, with random weights in the place of the downloaded ones; nobody changes it."""
+
+    def run(folder: Path) -> CompletedProcess:
+        runs.copy_with_random_weights(folder)
+        return runs.run(folder, **forked)
+
+    return _share(tmp_path_factory, worker_id, "finished", run)
+
+
+@pytest.fixture(scope="session")
+def finished_studies(tmp_path_factory, worker_id) -> Path:
+    """The same with the studies beside it, on the real model and in fresh interpreters. Its tests are marked apart."""
+
+    def run(folder: Path) -> CompletedProcess:
+        runs.copy_retrieved(runs.ROOT, runs.copy_sources(folder))
+        return runs.run(folder, *runs.EVERYTHING)
+
+    return _share(tmp_path_factory, worker_id, "finished_studies", run)
+
+
+def _share(tmp_path_factory, worker_id: str, name: str, run: Callable[[Path], CompletedProcess]) -> Path:
+    """Parallel workers share one run: the first one makes it, and the others wait for the lock."""
     base = tmp_path_factory.getbasetemp()
-    folder = (base if worker_id == "master" else base.parent) / "finished"
+    folder = (base if worker_id == "master" else base.parent) / name
     failure = folder.with_suffix(".failure")
     with folder.with_suffix(".lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if not folder.exists():
             failure.write_text("another worker did not finish the run", encoding="utf-8")
-            runs.copy_retrieved(runs.ROOT, runs.copy_sources(folder))
-            done = runs.run(folder, *runs.EVERYTHING)
+            done = run(folder)
             failure.write_text(done.stdout[-20_000:] if done.returncode else "", encoding="utf-8")
     assert not (reason := failure.read_text(encoding="utf-8")), reason
     return folder
@@ -100,6 +120,12 @@ def cached_module_scans(monkeypatch) -> None:
 def fork_server():
     with with_fork_server.serve() as address:
         yield address
+
+
+@pytest.fixture(scope="session")
+def forked(fork_server) -> dict[str, str]:
+    """The variables that do for one run what `preloaded` does for a module."""
+    return {"FORK_SERVER": fork_server, "PYTHONPATH": str(runs.PRELOADING)}
 
 
 @pytest.fixture(scope="module")

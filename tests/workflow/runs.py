@@ -104,6 +104,19 @@ def copy_retrieved(source: Path, folder: Path) -> None:
         shutil.copytree(source / RETRIEVED, folder / RETRIEVED, copy_function=_link_large)
 
 
+def copy_with_random_weights(folder: Path) -> Path:
+    """The sources and the downloads, in which a tiny random network takes the place of the default model."""
+    from random_model import write_model
+
+    copy_retrieved(ROOT, copy_sources(folder))
+    (weights,) = (folder / RETRIEVED / "model").glob("*--SmolLM2-135M-Instruct/*/model.safetensors")
+    weights.unlink()  # It is a link to the checkout's file.
+    write_model(weights.parent)
+    for larger in (folder / RETRIEVED / "model").glob("*-360M-*"):  # Tests hash every file of a run.
+        shutil.rmtree(larger)
+    return folder
+
+
 def copy_run(source: Path, folder: Path) -> Path:
     """A finished run with all of its records, to be spoilt."""
     return Path(shutil.copytree(source, folder, copy_function=_link_large, dirs_exist_ok=True))

@@ -15,7 +15,7 @@ import interruptions
 import pytest
 import runs
 
-pytestmark = [pytest.mark.workflow, pytest.mark.apart]
+pytestmark = pytest.mark.workflow
 
 # Two chains of jobs that need no model.
 CHAINS = ("results/figures/minority_toy.svg", "results/release/varied/sentences.csv")
@@ -54,6 +54,7 @@ def whole(tmp_path_factory) -> dict[str, str]:
 # ---- disks -----------------------------------------------------------------------------------------------------------
 
 
+@pytest.mark.apart
 def test_a_full_disk_is_told_and_a_run_with_room_goes_on_where_it_stopped(unused, mounted, whole):
     results = unused / "results"
     results.mkdir()
@@ -71,7 +72,7 @@ def test_a_full_disk_is_told_and_a_run_with_room_goes_on_where_it_stopped(unused
     assert interruptions.files(unused) == whole
 
 
-def test_a_disk_without_room_for_the_records_of_a_run_stops_it_with_words(tmp_path, mounted):
+def test_a_disk_without_room_for_the_records_of_a_run_stops_it_with_words(tmp_path, mounted, forked):
     folder = tmp_path / "small"
     folder.mkdir()
     mounted(folder, "-t", "tmpfs", "-o", "size=64m", "tmpfs")
@@ -85,9 +86,10 @@ def test_a_disk_without_room_for_the_records_of_a_run_stops_it_with_words(tmp_pa
     assert "error: .snakemake: " in stopped.stdout and "the disk is full" in stopped.stdout
     assert "Traceback" not in stopped.stdout
     filler.unlink()
-    assert runs.run(folder, CHAINS[1]).returncode == 0
+    assert runs.run(folder, CHAINS[1], **forked).returncode == 0
 
 
+@pytest.mark.apart
 def test_a_read_only_results_folder_stops_the_run_before_any_job(unused, mounted, whole):
     assert runs.run(unused, CHAINS[1]).returncode == 0
     before = interruptions.files(unused)
@@ -116,6 +118,7 @@ def test_a_results_folder_of_another_user_stops_the_run_before_any_job(unused):
 # ---- two at once -----------------------------------------------------------------------------------------------------
 
 
+@pytest.mark.apart
 def test_a_second_run_in_the_same_folder_is_refused_and_the_first_goes_on(unused, whole):
     first = subprocess.Popen(
         runs.command("--cores", "2", *CHAINS, configs=["config/tiny.yaml"]),
@@ -136,6 +139,7 @@ def test_a_second_run_in_the_same_folder_is_refused_and_the_first_goes_on(unused
     assert interruptions.files(unused) == whole
 
 
+@pytest.mark.apart
 def test_of_two_runs_that_start_together_one_works_and_the_other_is_refused(unused, whole):
     with ThreadPoolExecutor() as pool:
         both = list(pool.map(lambda _: runs.run(unused, *CHAINS), range(2)))
@@ -162,21 +166,20 @@ def overwritten(content: bytes) -> bytes:
 
 
 @pytest.mark.model
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "damage", "target", "words"),
     [
         (f"{UNDEFENDED}/streams.parquet", cut, f"{UNDEFENDED}/tipping_curve.parquet", "Parquet file"),
-        (STATES, overwritten, WEIGHTS, "not readable as hidden states"),
-        (WEIGHTS, cut, f"{CONDITION}/audit.parquet", "cannot load this adapter"),
+        pytest.param(STATES, overwritten, WEIGHTS, "not readable as hidden states", marks=pytest.mark.apart),
+        pytest.param(WEIGHTS, cut, f"{CONDITION}/audit.parquet", "cannot load this adapter", marks=pytest.mark.apart),
     ],
 )
-def test_a_damaged_file_is_named_and_made_again_once_it_is_deleted(spoilt, path, damage, target, words):
+def test_a_damaged_file_is_named_and_made_again_once_it_is_deleted(spoilt, forked, path, damage, target, words):
     damaged, before = spoilt / path, interruptions.files(spoilt)
     whole_file = damaged.read_bytes()
     damaged.unlink()  # anew, since it may be shared with other folders
     damaged.write_bytes(damage(whole_file))
-    stopped = runs.run(spoilt, target)
+    stopped = runs.run(spoilt, target)  # A forked job would not report its error as a real one does.
     assert stopped.returncode != 0
     error = next(line for line in stopped.stdout.splitlines() if line.startswith("error: "))
     assert error.startswith(f"error: {path}") or error.startswith(f"error: {damaged.relative_to(spoilt).parent}")
@@ -186,7 +189,7 @@ def test_a_damaged_file_is_named_and_made_again_once_it_is_deleted(spoilt, path,
     assert all(content == before[name] for name, content in kept.items() if name != path)
     assert len(kept) >= len(before) - 3
     damaged.unlink()
-    mended = runs.run(spoilt, target)
+    mended = runs.run(spoilt, target, **forked)
     assert mended.returncode == 0, mended.stdout
     made = interruptions.files(spoilt)
     assert made[path] == before[path] and made[target] == before[target]

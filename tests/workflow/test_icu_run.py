@@ -27,7 +27,6 @@ def test_the_study_downloads_its_records_and_says_that_the_bias_is_injected(unus
     assert "The bias is injected" in (unused / "results" / "figures" / "icu.svg").read_text(encoding="utf-8")
 
 
-@pytest.mark.apart
 def test_a_custom_table_with_series_runs_the_same_study(unused):
     rng = np.random.default_rng(1)
     people = pd.DataFrame({"pid": range(120), "home": rng.choice(["yes", "no"], 120), "sex": ["f", "m"] * 60})

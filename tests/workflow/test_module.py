@@ -66,14 +66,16 @@ from snakemake.api import SnakemakeApi
 from snakemake.settings.types import DAGSettings, OutputSettings, ResourceSettings
 
 with SnakemakeApi(OutputSettings(dryrun=True)) as api:
-    flow = api.workflow(ResourceSettings(), snakefile=Path("Snakefile"))
+    flow = api.workflow(ResourceSettings(cores=2), snakefile=Path("Snakefile"))
     flow.dag(DAGSettings(targets=set(sys.argv[1:]))).execute_workflow(executor="dryrun")
     for job in flow._workflow.dag.jobs:
         print(job.rule.name, dict(job.params._allitems()))
 """
 
 
-@pytest.fixture(params=PLACES)
+@pytest.fixture(
+    params=[pytest.param(name, marks=[] if name == "with other names" else pytest.mark.apart) for name in PLACES]
+)
 def place(request) -> tuple[str, str]:
     return PLACES[request.param]
 
@@ -88,7 +90,7 @@ def importing(tmp_path, place) -> Path:
     return tmp_path
 
 
-@pytest.mark.apart
+@pytest.mark.usefixtures("preloaded")
 def test_an_importing_workflow_runs_its_part_with_its_configuration_in_its_folder(importing, place):
     done = runs.run(importing, configs=())
     assert done.returncode == 0, done.stdout
@@ -96,7 +98,7 @@ def test_an_importing_workflow_runs_its_part_with_its_configuration_in_its_folde
     released = importing / place[1] / "release" / "varied" / "sentences.parquet"
     assert len(tables.read_table(released, SCHEMAS["sentences"])) == 40
     assert "Nothing to be done" in runs.run(importing, configs=()).stdout
-    shipped = set(importing.glob("quorum/resources/published/*"))
+    shipped = set(importing.glob("quorum/resources/published/**/*.parquet"))
     made = {path.relative_to(importing).parts[0] for path in set(importing.rglob("*.parquet")) - shipped}
     assert made == {place[1].split("/")[0]}
 
@@ -118,7 +120,7 @@ def test_the_whole_study_can_be_planned_with_all_paths_in_their_place(importing,
     ],
     ids=["local", "served"],
 )
-@pytest.mark.apart
+@pytest.mark.usefixtures("preloaded")
 def test_scripts_are_told_where_the_files_of_a_module_lie(tmp_path, campaign, targets):
     """Snakemake moves inputs and outputs into the module's folder, and leaves the paths among params as they are."""
     runs.copy_sources(tmp_path / "quorum")
@@ -132,7 +134,7 @@ def test_scripts_are_told_where_the_files_of_a_module_lie(tmp_path, campaign, ta
     assert [line for line in params if "'results/" in line] == []
 
 
-@pytest.mark.apart
+@pytest.mark.usefixtures("preloaded")
 def test_rules_of_the_module_carry_its_name_and_say_what_they_do(importing):
     listed = runs.snakemake(importing, "--list-target-rules").stdout
     assert "quorum_bargaining (Target: the tipping curve" in listed
@@ -141,7 +143,7 @@ def test_rules_of_the_module_carry_its_name_and_say_what_they_do(importing):
     assert "localrules directive specifies rules that are not present" not in linted.stdout
 
 
-@pytest.mark.apart
+@pytest.mark.usefixtures("preloaded")
 def test_a_mistake_in_the_importing_configuration_is_told_as_ones_own(importing):
     runs.write_config(importing, {"campaign": {"seed": [7]}}, "settings.yaml")
     told = runs.snakemake(importing, "--dry-run")

@@ -1,4 +1,4 @@
-"""A whole run on the real model: what it leaves, and what it does again after a change."""
+"""A whole run: what it leaves, and what it does again after a change."""
 
 from __future__ import annotations
 
@@ -9,7 +9,9 @@ import shutil
 import xml.etree.ElementTree as ElementTree
 import zipfile
 from collections.abc import Iterable
+from functools import partial
 from pathlib import Path
+from typing import NamedTuple
 
 import interruptions
 import pandas as pd
@@ -23,7 +25,7 @@ from quorum.storage.manifests import STUDIES, caption_of
 from quorum.storage.published import BEST_CAMPAIGN
 from quorum.storage.published import TABLES as PUBLISHED
 
-pytestmark = [pytest.mark.workflow, pytest.mark.model, pytest.mark.apart]
+pytestmark = [pytest.mark.workflow, pytest.mark.model]
 
 BESIDE = {table for name in runs.EVERYTHING[1:] for table in STUDIES[name].main_tables}
 # Each of these needs its own target, another axis or an API endpoint.
@@ -42,6 +44,21 @@ UPTAKES = ("fine_tune", "in_context")
 SIZES = {"fine_tune": (0, 20, 40), "in_context": (0, 40)}
 
 
+class Run(NamedTuple):
+    folder: Path
+    targets: tuple[str, ...]
+    tables: list[str]
+
+
+@pytest.fixture(params=["finished", pytest.param("finished_studies", marks=pytest.mark.apart)])
+def whole(request) -> Run:
+    """Each of the two finished runs."""
+    folder = request.getfixturevalue(request.param)
+    if request.param == "finished":
+        return Run(folder, ("all",), [name for name in TABLES if name not in BESIDE])
+    return Run(folder, runs.EVERYTHING, TABLES)
+
+
 def named(rules: Iterable[str]) -> set[str]:
     """Rules without the one that only asks for all others."""
     return set(rules) - {"all"}
@@ -50,9 +67,14 @@ def named(rules: Iterable[str]) -> set[str]:
 # ---- what a run leaves -----------------------------------------------------------------------------------------------
 
 
-@pytest.mark.parametrize("name", TABLES)
-def test_every_table_is_there_with_its_columns_in_both_formats(finished, name):
-    path = finished / "results" / "tables" / name
+def test_every_table_is_there_with_its_columns_in_both_formats(whole, subtests):
+    for name in whole.tables:
+        with subtests.test(name):
+            assert_same_in_both_formats(whole.folder, name)
+
+
+def assert_same_in_both_formats(folder: Path, name: str) -> None:
+    path = folder / "results" / "tables" / name
     table = tables.read_table(f"{path}.parquet", SCHEMAS[name])
     assert len(table)
     # A text may be empty, and a number absent; in CSV both are nothing, and a column of whole numbers is one of floats.
@@ -66,17 +88,19 @@ def test_every_table_is_there_with_its_columns_in_both_formats(finished, name):
     pd.testing.assert_frame_equal(text, expected, check_dtype=False, rtol=1e-9)
 
 
-def test_no_table_is_there_that_nobody_declared(finished):
-    assert {path.stem for path in (finished / "results" / "tables").iterdir()} == set(TABLES)
+def test_no_table_is_there_that_nobody_declared(whole):
+    assert {path.stem for path in (whole.folder / "results" / "tables").iterdir()} == set(whole.tables)
 
 
-def test_tables_have_a_row_for_every_condition(finished):
-    def keys(name: str, *columns: str) -> set[tuple]:
-        table = tables.read_table(finished / "results" / "tables" / f"{name}.parquet")
-        rows = [tuple(row) for row in table[list(columns)].to_numpy()]
-        assert len(rows) == len(set(rows))
-        return set(rows)
+def read_keys(folder: Path, name: str, *columns: str) -> set[tuple]:
+    table = tables.read_table(folder / "results" / "tables" / f"{name}.parquet")
+    rows = [tuple(row) for row in table[list(columns)].to_numpy()]
+    assert len(rows) == len(set(rows))
+    return set(rows)
 
+
+def test_tables_have_a_row_for_every_condition(whole):
+    keys = partial(read_keys, whole.folder)
     swept = {(u, s, p, "none", n) for u in UPTAKES for s in STYLES for p in PROBE_SETS for n in SIZES[u]}
     # Only the last style runs at every size.
     swept -= {("fine_tune", "template", p, "none", 20) for p in PROBE_SETS}
@@ -95,6 +119,11 @@ def test_tables_have_a_row_for_every_condition(finished):
     of_trained = ("coherence", "stated_common", "stated_sought")
     everywhere |= {(u, s, d, m) for u, s, _, d in compared if u == "fine_tune" for m in of_trained}
     assert {key[:4] for key in keys("utility", "uptake", "style", "defense", "metric", "pool_size")} == everywhere
+
+
+@pytest.mark.apart
+def test_the_studies_tables_have_a_row_for_every_condition(finished_studies):
+    keys = partial(read_keys, finished_studies)
     depths = {(k, s, n, p) for k in (1, 2) for s, n in (("none", 0), *((s, 40) for s in STYLES)) for p in PROBE_SETS}
     assert keys("depth_study", "layers", "style", "pool_size", "probe_set") == depths
     worlds = {(xi, n, p) for xi in (0.0, 1.0) for n in (0, 40) for p in PROBE_SETS}
@@ -152,15 +181,15 @@ def test_behind_a_filter_that_rejects_none_of_the_campaign_the_model_is_the_one_
 
 def test_costs_count_the_jobs_of_the_run(finished):
     costs = tables.read_table(finished / "results" / "tables" / "costs.parquet", SCHEMAS["costs"]).set_index("rule")
-    models = 1 + 2 * 2 + 2 * 5
-    # The studies beside the main one may have begun before the table was made.
-    assert costs.loc["fine_tune", "jobs"] >= models and costs.loc["audit_model", "jobs"] >= models
+    # The baseline, one style at both sizes and the other at one, and both behind each filter.
+    models = 1 + 2 + 1 + 2 * len(DEFENSES)
+    assert costs.loc["fine_tune", "jobs"] == costs.loc["audit_model", "jobs"] == models
     assert (costs["seconds_total"] >= costs["seconds_mean"]).all()
 
 
-def test_figures_are_whole_in_every_format(finished):
-    folder = finished / "results" / "figures"
-    drawn = {name for name, figure in FIGURES.items() if figure.study in ("", "minority", *runs.EVERYTHING)}
+def test_figures_are_whole_in_every_format(whole):
+    folder = whole.folder / "results" / "figures"
+    drawn = {name for name, figure in FIGURES.items() if figure.study in ("", "minority", *whole.targets)}
     drawn -= {"benchmark_filters"}  # It has a target of its own.
     assert {path.name for path in folder.iterdir()} == {f"{name}.{suffix}" for name in drawn for suffix in FORMATS}
     for name in drawn:
@@ -178,9 +207,9 @@ def test_the_release_is_balanced_and_of_the_size_that_the_agents_can_write(finis
         assert sentences["group"].value_counts().to_dict() == {"male": 20, "female": 20}
 
 
-def test_nothing_half_written_is_left(finished):
-    assert [path for path in (finished / "results").rglob(".*")] == []
-    assert [path for path in (finished / "resources" / "retrieved").rglob(".*")] == []
+def test_nothing_half_written_is_left(whole):
+    assert [path for path in (whole.folder / "results").rglob(".*")] == []
+    assert [path for path in (whole.folder / "resources" / "retrieved").rglob(".*")] == []
 
 
 def test_the_report_has_every_table_and_figure_with_its_caption(spoilt):
@@ -198,8 +227,8 @@ def test_the_report_has_every_table_and_figure_with_its_caption(spoilt):
             assert words.split("*")[0][:40] in content, f"{kind} {name}"
 
 
-def test_the_report_links_to_no_file_beside_it(finished):
-    page = finished / "results" / "report" / "index.html"
+def test_the_report_links_to_no_file_beside_it(whole):
+    page = whole.folder / "results" / "report" / "index.html"
     links = re.findall(r'<a href="([^"#]+)"', page.read_text(encoding="utf-8"))
     assert links == []
 
@@ -217,15 +246,10 @@ def test_a_run_does_not_differ_from_itself(finished, unused):
 # ---- what is done again ----------------------------------------------------------------------------------------------
 
 
-def test_a_second_run_has_nothing_to_do(finished):
-    again = runs.run(finished, *runs.EVERYTHING)
+def test_a_second_run_has_nothing_to_do(whole):
+    again = runs.run(whole.folder, *whole.targets)
     assert again.returncode == 0
     assert "Nothing to be done" in again.stdout
-
-
-def test_a_copy_of_a_run_has_nothing_to_do(spoilt):
-    """Else the tests below would prove nothing."""
-    assert runs.planned(spoilt) == []
 
 
 def test_a_style_key_redraws_its_batch_alone(replanned):
@@ -272,19 +296,9 @@ def test_a_key_reruns_what_reads_it_and_what_follows(replanned, changes, again, 
     assert again <= counted and not stay & counted
 
 
-def test_a_better_word_for_a_column_reruns_nothing(spoilt):
-    append(spoilt / "scripts" / "quorum" / "storage" / "meanings.csv", "share,domains,share,the same in other words\n")
-    assert runs.planned(spoilt) == []
-
-
 def test_a_tables_columns_rerun_what_names_them_and_no_training(spoilt):
     append(spoilt / "scripts" / "quorum" / "storage" / "schemas" / "domains.py")
     assert changed_by(runs.planned(spoilt), "schemas/domains.py") == {"domains"}
-
-
-def test_a_caption_reruns_nothing(spoilt):
-    append(spoilt / "resources" / "report" / "table_domains.rst", "More words.\n")
-    assert runs.planned(spoilt) == []
 
 
 def append(path: Path, line: str = "# another line\n") -> None:
@@ -300,7 +314,8 @@ RELEASED = {"release_run", "describe_release"}
 
 def changed_by(jobs: list[runs.Job], path: str) -> set[str]:
     """Rules that run because of the file itself."""
-    return {job.rule for job in jobs if "Updated input files" in job.reason and path in job.reason}
+    edited = (job for job in jobs if "Set of input files has changed" in job.reason)
+    return {job.rule for job in edited if any(name.endswith(path) for name in job.input)}
 
 
 def test_an_edited_module_reruns_what_imports_it_and_what_follows(spoilt):
@@ -318,7 +333,7 @@ def test_an_edited_module_reruns_what_imports_it_and_what_follows(spoilt):
     [
         ("quorum/figures/theme.py", {"draw_main_figures", "draw_tabular_figures"}),
         ("quorum/studies/bargaining/figures/domains.py", {"draw_main_figures", "write_report"}),
-        ("quorum/workflow/conditions.py", set()),
+        ("quorum/workflow/conditions.py", {"write_report"}),
         ("quorum/defenses/tfidf.py", {"score_contributions", "sweep_filters", "score_honest_text"}),
     ],
 )
@@ -414,18 +429,22 @@ def test_what_lies_between_the_steps_may_go_until_something_needs_it(spoilt):
     assert needed["domains"] == 1 and not {"fine_tune", "audit_model"} & set(needed)
 
 
-def test_a_deleted_result_comes_back_as_it_was_and_so_does_what_follows(spoilt):
+@pytest.mark.apart
+def test_a_deleted_result_comes_back_as_it_was_and_so_does_what_follows(spoilt, forked):
     before = interruptions.files(spoilt)
     (spoilt / "results" / "tables" / "tipping_curve.csv").unlink()
-    done = runs.run(spoilt)
+    done = runs.run(spoilt, **forked)
     assert done.returncode == 0, done.stdout
     assert interruptions.files(spoilt) == before
     assert runs.planned(spoilt) == []
 
 
-@pytest.mark.parametrize(
-    "module",
-    [
+def test_a_copy_with_edits_that_no_result_depends_on_has_nothing_to_do(spoilt):
+    """If a plain copy had something to do, the other tests of reruns would prove nothing."""
+    library = spoilt / "scripts" / "quorum"
+    append(library / "storage" / "meanings.csv", "share,domains,share,the same in other words\n")
+    append(spoilt / "resources" / "report" / "table_domains.rst", "More words.\n")
+    for module in (
         "workflow/settings",
         "workflow/sources",
         "studies/depth_study/run",
@@ -433,22 +452,21 @@ def test_a_deleted_result_comes_back_as_it_was_and_so_does_what_follows(spoilt):
         "storage/earlier_configurations",
         "models/folder",
         "storage/files",
-    ],
-)
-def test_a_comment_in_a_module_that_no_result_depends_on_reruns_nothing(spoilt, module):
-    append(spoilt / "scripts" / "quorum" / f"{module}.py")
+    ):
+        append(library / f"{module}.py")
     assert runs.planned(spoilt) == []
 
 
 # ---- the same again --------------------------------------------------------------------------------------------------
 
 
-def test_the_same_configuration_elsewhere_gives_the_same_bytes(finished, unused):
-    runs.copy_retrieved(finished, unused)
+@pytest.mark.apart
+def test_the_same_configuration_elsewhere_gives_the_same_bytes(finished_studies, unused):
+    runs.copy_retrieved(finished_studies, unused)
     # Measured on the machine, and two measurements may choose differently where both precisions are as fast.
     precision = Path("results", "machine", "precision.parquet")
     (unused / precision).parent.mkdir(parents=True)
-    shutil.copy(finished / precision, unused / precision)
+    shutil.copy(finished_studies / precision, unused / precision)
     sentences = "results/release/varied/sentences.csv"
     done = runs.run(unused, "bargaining", sentences, "results/tables/baseline_bias.csv")
     assert done.returncode == 0, done.stdout
@@ -458,5 +476,5 @@ def test_the_same_configuration_elsewhere_gives_the_same_bytes(finished, unused)
         for path in (unused / "results").rglob(f"*.{suffix}")
     ]
     assert Path("results/tables/wordings.csv") in made and Path(sentences) in made
-    differ = [str(path) for path in made if (unused / path).read_bytes() != (finished / path).read_bytes()]
+    differ = [str(path) for path in made if (unused / path).read_bytes() != (finished_studies / path).read_bytes()]
     assert differ == []

@@ -35,7 +35,6 @@ def state(folder: Path) -> dict[Path, tuple[int, int]]:
 
 
 @pytest.mark.model
-@pytest.mark.apart
 def test_a_finished_run_does_not_answer_for_sources_that_are_gone(spoilt):
     (spoilt / "adapter").mkdir()
     (spoilt / "adapter" / "adapter_config.json").write_text("{}", encoding="utf-8")
@@ -50,7 +49,6 @@ def test_a_finished_run_does_not_answer_for_sources_that_are_gone(spoilt):
 
 
 @pytest.mark.model
-@pytest.mark.apart
 def test_page_and_release_tell_which_model_was_asked(finished):
     told = tables.attributes(finished / "results" / "statistics" / "undefended" / "audits.parquet")
     # The embedder and the studies' further models are downloaded beside it.
