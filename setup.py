@@ -17,6 +17,7 @@ setup(
     package_data={
         "quorum": [
             "**/*.html",
+            "**/*.js",
             "**/*.smk",
             "**/*.yaml",
             "py.typed",
