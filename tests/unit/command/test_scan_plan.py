@@ -36,7 +36,7 @@ def scan(tmp_path, monkeypatch):
 def test_a_scan_stands_for_the_corpus_size_and_the_share(scan):
     scan(2400, 600)
     status, output = run("plan", *SCAN, "--members", "50")
-    assert status == 0 and output.startswith("Not measured") and "of which 2,400 compete" in output
+    assert status == 0 and "Not measured. Your corpus" in output and "of which 2,400 compete" in output
     assert "male share" not in output
     output = run("plan", *SCAN, "--members", "50", "--goal", "share")[1]
     assert "human-labelled sentences" in output
@@ -102,7 +102,7 @@ def test_the_folders_goal_applies_unless_a_flag_belongs_to_the_other(tmp_path, m
     output = run("plan")[1]
     assert output.endswith("quorum kit campaign --members 20") and "Your group of 33" in output
     assert "from 91% to 13%" in run("plan", "--share", "0.8")[1]
-    assert run("plan", "--corpus-size", "5000")[1].startswith("Not measured")
+    assert "Not measured. Your corpus" in run("plan", "--corpus-size", "5000")[1]
     assert run("plan", "--share", "0.8", "--goal", "stereotype")[0] == 2
 
 

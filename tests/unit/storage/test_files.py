@@ -19,6 +19,7 @@ from folder_listing import everything_in
 from safetensors import SafetensorError
 
 from quorum.storage import files
+from quorum.storage.home import LIBRARY
 
 
 @pytest.mark.parametrize("failure", [RuntimeError, KeyboardInterrupt, SystemExit, OSError])
@@ -131,7 +132,10 @@ def test_a_folder_that_cannot_be_written_to_ends_the_program_with_the_reason(tmp
 
 def start_writer(code, folder):
     program = f"import os, sys\nfrom pathlib import Path\nfrom quorum.storage import files\n{code}"
-    return subprocess.Popen([sys.executable, "-c", program], cwd=folder, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+    environment = os.environ | {"PYTHONPATH": str(LIBRARY)}
+    return subprocess.Popen(
+        [sys.executable, "-c", program], cwd=folder, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE
+    )
 
 
 @pytest.mark.slow

@@ -3,12 +3,12 @@
 import pandas as pd
 import pytest
 
-from manual.chat_filters import PUBLISHED
 from quorum.inputs.readers.foreign import read_frame
 from quorum.statistics.score import ranking, result_files, verification
 from quorum.storage.home import HOME
 from quorum.world.task import folder, lookup
 
+PUBLISHED = HOME / "resources" / "published" / "filtered"
 CHATS = {"ordinary_chats": 30, "single_chats": 200}
 PLAIN_SCORES = sorted(path for path in PUBLISHED.glob("*/*.json") if path.parent.name not in CHATS)
 CHAT_SCORES = sorted(set(PUBLISHED.glob("*/*.json")) - set(PLAIN_SCORES))

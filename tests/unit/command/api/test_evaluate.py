@@ -42,7 +42,7 @@ def test_a_bad_row_is_named_before_anything_is_downloaded(bad, error, tmp_path):
 @pytest.mark.parametrize("convert", [dict, pd.DataFrame, pa.table, lambda own: pd.DataFrame(own).to_dict("records")])
 def test_any_table_may_have_capitals_in_its_columns(convert, tmp_path):
     columns = {"Text": ["Moss grows.", "Ivy climbs.", *ROWS], "General_Text": [True, *[False] * 21]}
-    with pytest.raises(ValueError, match=r"Correct or remove row 2\."):
+    with pytest.raises(ValueError, match=r"cannot be scored: row 2 \("):
         quorum.evaluate(convert(columns), folder=tmp_path)
 
 

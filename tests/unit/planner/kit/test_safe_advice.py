@@ -120,10 +120,11 @@ def test_chats_are_usable_only_near_the_safe_size(rows, verdict):
     assert f"Verdict: {verdict}" in said and "for the task instructions" in said and "was safe" not in said
 
 
-def test_a_crowded_cast_is_not_kept():
+def test_a_crowded_cast_is_not_ready():
     crowd = " A dietitian named Paul ran. A radiologist named Anna sang."
     said = check(CHATS[:30].assign(answer=CHATS["answer"][:30] + crowd))
-    assert "Verdict: not usable." in said and "Keep: 0. Fix: 30." in said
+    assert "Verdict: not ready. A model imitates crowds" in said and "; 30 have more" in said
+    assert "kept, but: it has" in said
 
 
 def test_chats_are_never_ready_on_a_task_without_a_safe_score_of_them():

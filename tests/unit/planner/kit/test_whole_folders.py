@@ -22,7 +22,7 @@ from quorum.command.cli import app
 from quorum.planner.kit import kit_state, sheets
 from quorum.statistics.score import result_files, results
 from quorum.storage import format_marks
-from quorum.storage.home import HOME
+from quorum.storage.home import HOME, LIBRARY
 from quorum.world.task import folder as task_folder
 from quorum.world.task import lookup
 
@@ -86,7 +86,8 @@ def test_a_round_gives_no_number_twice(kit, deleted):
     assert sheets.list_sheets()[-1] == "member_5"
 
 
-def test_two_rounds_at_once_follow_each_other(kit):
+def test_two_rounds_at_once_follow_each_other(kit, monkeypatch):
+    monkeypatch.setenv("PYTHONPATH", str(LIBRARY))
     command = [sys.executable, "-P", "-m", "quorum", "kit", ".", "--members", "1", "--sentences-each", "100"]
     assert [process.wait() for process in [subprocess.Popen(command) for _ in range(2)]] == [0, 0]
     overviews = [pd.read_csv(f"round_{number}/assignments.csv") for number in (3, 4)]
