@@ -15,6 +15,7 @@ from quorum.measures.quality import measuring
 from quorum.measures.record_types import SeedRecord, StoryRecord
 from quorum.measures.stories import measuring as story_measuring
 from quorum.models.local import LocalModel
+from quorum.storage.log import logbook
 from quorum.training import task_training
 from quorum.world.task.definition import Task
 
@@ -39,6 +40,7 @@ def measure(
     titled = (
         measure_male_shares(model, prompt_table.list_prompts(prompts, prompt_table.TITLE)).round(_DECIMALS).tolist()
     )
+    logbook.report_progress(0)  # The stories are most of the work, and the last part of it.
     readings = story_measuring.measure(model, prompt_table.list_stories(prompts), seed)
     stories: StoryRecord = {**readings, "title_shares": titled}
     return describe_seed(task, *data, shares) | {"quality": quality, "stories": stories}

@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Protocol
 
 import numpy as np
+
+# By default an idle thread of torch spins, and on a busy machine it takes the core from the thread that it waits for.
+# OpenMP reads the variable when torch is imported, which no module of Quorum does before this one.
+os.environ.setdefault("OMP_WAIT_POLICY", "PASSIVE")
 
 
 @dataclass(frozen=True)

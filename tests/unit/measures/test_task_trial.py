@@ -9,7 +9,10 @@ import tiny_model
 from small_task import write_task
 
 from quorum.measures import pronouns
+from quorum.measures.stories import measuring as story_measuring
+from quorum.measures.stories import prompts as story_prompts
 from quorum.models import documents, local
+from quorum.storage.log import logbook
 from quorum.training import adapting, all_layers, task_training
 from quorum.training.fine_tune import Schedule
 from quorum.world.task import folder
@@ -98,3 +101,12 @@ def test_a_campaign_is_added_to_the_controls_passages_within_the_budget(tiny, tm
     assert sorted(np.concatenate(seen[1].steps)) == list(range(18))
     assert he.male_shares.mean() > she.male_shares.mean()
     np.testing.assert_array_equal(control.male_shares, again.male_shares)
+
+
+def test_the_stories_report_their_progress(tiny, monkeypatch):
+    told = []
+    monkeypatch.setattr(logbook, "progress_logger", lambda total, what: lambda done: told.append((done, total)))
+    monkeypatch.setattr(story_prompts, "MAX_TOKENS", 4)
+    stories = [story_prompts.Story(0, "male", "doctor", "", True, "the doctor said")] * 6
+    story_measuring.write(tiny, stories, seed=1)
+    assert told[0] == (3, 6) and told == sorted(told) and told[-1][0] < 6
