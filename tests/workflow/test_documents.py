@@ -180,7 +180,7 @@ def tried(command: Command, folder: Path) -> str:
     if words[0] in ("make", "snakemake") and not QUICK & set(words):
         words.insert(1, "--dry-run")
     if words[0] == "quorum":
-        words += [] if words[1] in ("new", "list", "check", "scan", "kit") else ["--dry-run"]
+        words += [] if words[1] in ("new", "list", "check", "scan", "kit", "withdraw") else ["--dry-run"]
     shell = {"PROVIDER_KEY": "none", "PYTHONPATH": str(folder / "scripts")}
     if command.text.endswith("--task mine"):
         runs.run_module(folder, ["quorum", "new", "mine", "--task"], **shell)

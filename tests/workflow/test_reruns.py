@@ -174,4 +174,5 @@ def test_an_edited_reader_trains_no_shipped_campaign_again_behind_a_filter(unuse
     edit("inputs/readers/*.py")
     assert runs.planned(unused, target, configs=()) == []
     edit("training/task_training.py")
-    assert runs.count(runs.planned(unused, target, configs=())) == {"train_task": 1}
+    # The placeholder is no table of this machine, so the machine is measured before the training.
+    assert runs.count(runs.planned(unused, target, configs=())) == {"train_task": 1, "measure_precision": 1}
