@@ -116,7 +116,7 @@ class Submission:
     """The rows of a file, of a folder, or of a list in memory. Only those that cannot be read have a cause.
 
     Attributes:
-        path: As the user named it. For rows in memory, it only stands in messages.
+        path: As the user named it. For rows in memory, it is only a label in messages.
         columns: The options with which it was read.
         warnings: Each begins with its file.
         description: Lines on how a single file of plain rows was read.
