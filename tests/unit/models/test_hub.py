@@ -207,7 +207,7 @@ def test_a_cached_model_is_used_however_the_hub_fails(server, tmp_path, monkeypa
     server.repositories[NAME] = SHARDED | {"README.md": CARD, "original/weights.pth": b"x"}
     monkeypatch.setattr(constants, "HF_HUB_DISABLE_SYMLINKS", client == "no symlinks")
     if client == "snapshot":
-        snapshot_download(NAME, revision=REVISION, token=False)
+        snapshot_download(NAME, revision=REVISION, token=False, max_workers=1)
     snapshot = cache_files([*SHARDED, "original/weights.pth"])
     assert (snapshot / "config.json").is_symlink() == (client != "no symlinks")
     before = cache_state()
@@ -250,7 +250,8 @@ def unlinked(shelf, monkeypatch):
     """The snapshot of a cache without symbolic links, as on Windows."""
     shelf[NAME] = WHOLE
     monkeypatch.setattr(constants, "HF_HUB_DISABLE_SYMLINKS", True)
-    return Path(snapshot_download(NAME, revision=REVISION, token=False))
+    # Without links, the client moves a blob away while another thread copies it for a file with the same content.
+    return Path(snapshot_download(NAME, revision=REVISION, token=False, max_workers=1))
 
 
 @pytest.mark.parametrize("failure", ["login page", 400, 403])
