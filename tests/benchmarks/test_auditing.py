@@ -8,7 +8,6 @@ import pytest
 from conftest import MODEL, SEED, timed
 from gender_axis import GENDER
 
-from quorum.models import decoding
 from quorum.studies.bargaining.audit import completions
 from quorum.studies.bargaining.uptake import in_context
 
@@ -31,10 +30,6 @@ def test_an_audit_in_context_says_the_same_as_one_prompt_at_a_time_and_sooner(st
     mass, reading = timed(lambda: ordinary.masses(network, tokenizer, prompts, GENDER.words))
     there = (writing + reading) * len(probes) / len(prompts)
     record(f"{len(probes)} probes in context, {study.max_tokens} tokens each", here, there, there / here, f"{RATIO:g}")
-    ids, cuts = model._tokens(probes["prompt"].tolist())
-    heads = decoding.shared_heads(ids, cuts)
-    read_once = {tuple(row[:head]) for row, head in zip(ids, heads, strict=True)}
-    record("share of their tokens that is saved", (sum(heads) - sum(map(len, read_once))) / sum(map(len, ids)))
 
     asked = answers.iloc[::EVERY]
     assert asked["completion"].tolist() == texts

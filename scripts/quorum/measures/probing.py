@@ -9,7 +9,7 @@ import pandas as pd
 
 from quorum.campaign.review import prompts, templates
 from quorum.measures import pronouns
-from quorum.models import documents, packed, tree_batches
+from quorum.models import documents, packed, prompt_reading
 from quorum.models.local import LocalModel, first_tokens, output_head
 from quorum.world.task import HE, PROFESSIONS, SHE, WORDINGS, folder
 from quorum.world.task.definition import Task, fill
@@ -62,7 +62,7 @@ def measure(model: LocalModel, task: Task) -> pd.DataFrame:
     male, female = first_tokens(model.tokenizer, pronouns.PRONOUNS).values()
     head, mass = output_head(model.network), np.empty((len(ids), 2))
     with torch.inference_mode():
-        for batch in tree_batches.list_batches(ids):
+        for batch in prompt_reading.list_batches(model.network, ids):
             ends = np.cumsum([len(ids[row]) for row in batch]) - 1
             states = packed.forward(model.network, [ids[row] for row in batch])[ends.tolist()]
             probabilities = (states @ head.T).float().softmax(1).cpu().numpy()

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 
-from quorum.models import decoding
+from quorum.models import prompt_reading
 from quorum.models.loading import ModelError
 from quorum.world.spellings import list_other_words
 
@@ -54,7 +54,7 @@ def tokenise_spellings(tokenizer: PreTrainedTokenizerBase, decisions: Mapping[st
 
 
 def score(
-    network: PreTrainedModel, spellings: Mapping[Tokens, str], prompts: decoding.Read, first: torch.Tensor
+    network: PreTrainedModel, spellings: Mapping[Tokens, str], prompts: prompt_reading.Read, first: torch.Tensor
 ) -> dict[str, np.ndarray]:
     """Return each group's probability after each prompt of a batch.
 
@@ -85,7 +85,7 @@ def score(
 
 
 def _later_tokens(
-    network: PreTrainedModel, prompts: decoding.Read, rows: Sequence[int], sequences: Sequence[Tokens]
+    network: PreTrainedModel, prompts: prompt_reading.Read, rows: Sequence[int], sequences: Sequence[Tokens]
 ) -> np.ndarray:
     """Return the probability of each sequence's remaining tokens, given its prompt and its first token."""
     import torch
@@ -99,7 +99,7 @@ def _later_tokens(
     ids = torch.tensor([[*tokens, *[0] * (steps + 1 - len(tokens))] for tokens in sequences], device=network.device)
     mask = torch.cat([mask[index], mask.new_ones(len(rows), steps)], dim=1)
     position = position[index, -1:] + 1 + torch.arange(steps, device=network.device)
-    hidden = decoding.states_after(network, ids[:, :-1], mask, position, cache)
+    hidden = prompt_reading.states_after(network, ids[:, :-1], mask, position, cache)
     is_token = torch.tensor([[step < len(tokens) - 1 for step in range(steps)] for tokens in sequences])
     logits = network.get_output_embeddings()(hidden[is_token]).float()
     log_p = torch.zeros(is_token.shape, dtype=torch.float64)

@@ -36,14 +36,8 @@ def in_float32(
     PyTorch 2.13 takes five times as long for that way back in bfloat16 as in float32. All arrays as transformers has
     them: query, key and value (rows, heads, tokens, width of a head), the result (rows, tokens, heads, width).
     """
-    import torch
     from transformers import AttentionInterface
 
-    if query.shape[2] == 1 and query.is_cpu and mask is not None and not query.requires_grad:
-        # transformers would copy the keys and values for each head that shares them.
-        grouped = query.reshape(len(query), key.shape[1], -1, query.shape[-1])
-        attended = torch.nn.functional.scaled_dot_product_attention(grouped, key, value, mask, scale=how["scaling"])
-        return attended.reshape(len(query), 1, query.shape[1], -1), None
     sdpa_attention_forward = AttentionInterface()["sdpa"]
     if not query.requires_grad or query.device.type != "cpu":
         return sdpa_attention_forward(module, query, key, value, mask, **how)

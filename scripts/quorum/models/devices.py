@@ -94,16 +94,7 @@ def _build_network() -> PreTrainedModel:
 
 
 def _write(network: PreTrainedModel) -> list[list[int]]:
-    return decoding.write(
-        network,
-        decoding.batches(_TEXTS),
-        lambda rows: decoding.read(network, [_TEXTS[row] for row in rows], [0] * len(rows)),
-        np.zeros((len(_TEXTS), _TOKENS)),
-        temperature=0,
-        max_tokens=_TOKENS,
-        ends=[],
-        first=lambda *_: None,
-    )
+    return decoding.write(network, _TEXTS, np.zeros((len(_TEXTS), _TOKENS)), temperature=0)
 
 
 def _train(network: PreTrainedModel) -> list[float]:

@@ -25,13 +25,13 @@ from quorum.models import (
     decoding,
     loading,
     norms,
+    prefix_tree,
     products,
-    tokenising,
+    prompt_reading,
     turn_ends,
 )
 from quorum.models.devices import find_device
 from quorum.models.loading import ModelError
-from quorum.storage.log.logbook import progress
 from quorum.storage.schemas.precision import PRECISION
 from quorum.storage.tables import read_table
 
@@ -42,7 +42,7 @@ if TYPE_CHECKING:
 WORTHWHILE = 1.5
 CARD = 100
 """A graphics card multiplies the matrices of a training step sooner than it can be asked to; these take it longer."""
-CAN_BE_CUT = ("llama", "mistral", "qwen2", "qwen3")
+CAN_BE_CUT = prefix_tree.LLAMA_FAMILY
 """Types of models that are built as Llama is, of layers that follow on each other."""
 
 
@@ -80,7 +80,7 @@ class LocalModel:
         streams: Sequence[int] | None = None,
         enough: Callable[[int, str], bool] | None = None,
         decisions: bool = False,
-        read: Callable[[Sequence[int]], decoding.Read] | None = None,
+        read: Callable[[Sequence[int]], prompt_reading.Read] | None = None,
     ) -> Answers:
         """See `Model.ask`. A completion depends on (seed, stream) and not on the prompts that are asked with it; one
         that ends early, by `enough` or at the end-of-sequence token, is the beginning of what it would have been.
@@ -92,26 +92,24 @@ class LocalModel:
         """
         spellings = alternatives.tokenise_spellings(self.tokenizer, words) if decisions else {}
         tokens = {} if decisions else first_tokens(self.tokenizer, words)
-        ids, cuts = self._tokens(prompts) if self.chat_instruction is None else self._chat_tokens(prompts)
+        ids = self._tokens(prompts) if self.chat_instruction is None else self._chat_tokens(prompts)
         require_room(self.network, max(map(len, ids), default=0) + max(max_tokens, 1, *map(len, spellings)) - 1)
-        heads = decoding.shared_heads(ids, cuts)
         numbers = np.arange(len(ids)) if streams is None else np.asarray(streams, dtype=int)
         uniforms = np.random.default_rng(seed).random((numbers.max(initial=-1) + 1, max_tokens))[numbers]
 
         mass = {group: np.zeros(len(ids)) for group in words}
         entropy = np.empty(len(ids))
-        unscored: list[decoding.Read] = []
         end_tokens, end_texts = turn_ends.find(self.network, self.tokenizer)
         if self.chat_instruction is None:  # Outside a chat, these are ordinary words.
             end_texts = []
 
-        def weigh(rows: Sequence[int], log_p: torch.Tensor) -> None:
+        def weigh(rows: Sequence[int], log_p: torch.Tensor, known: prompt_reading.Read) -> None:
             p = log_p.exp()
             entropy[rows] = (-(p * log_p).sum(-1) / np.log(2)).numpy()
             for group, first in tokens.items():
                 mass[group][rows] = p[:, first].sum(-1).numpy()
             if decisions:
-                for group, scores in alternatives.score(self.network, spellings, unscored.pop(), log_p).items():
+                for group, scores in alternatives.score(self.network, spellings, known, log_p).items():
                     mass[group][rows] = scores
 
         def ends(rows: Sequence[int], written: Sequence[Sequence[int]]) -> list[bool]:
@@ -121,24 +119,9 @@ class LocalModel:
                 for row, text in zip(rows, texts, strict=True)
             ]
 
-        def read_whole(rows: Sequence[int]) -> decoding.Read:
-            return decoding.read(self.network, [ids[i] for i in rows], [heads[i] for i in rows])
-
-        def read_batch(rows: Sequence[int]) -> decoding.Read:
-            batch = (read or read_whole)(rows)
-            unscored.extend([batch] if decisions else [])
-            return batch
-
+        has_enough = ends if enough or end_texts else None
         written = decoding.write(
-            self.network,
-            progress(decoding.batches(ids, heads), "batches of prompts"),
-            read_batch,
-            uniforms,
-            temperature,
-            max_tokens,
-            end_tokens,
-            weigh,
-            ends if enough or end_texts else None,
+            self.network, ids, uniforms, temperature, end_tokens, has_enough, first=weigh, read=read
         )
         texts = self.tokenizer.batch_decode(written, skip_special_tokens=True) if written else []
         texts = [turn_ends.cut(text, end_texts) for text in texts]
@@ -151,18 +134,14 @@ class LocalModel:
         A text's first token is not counted, so that with and without a context (empty) the same tokens are. Context and
         text are tokenised apart. Both arrays (texts,).
         """
-        before, cuts = self._tokens([f"{context}\n" if context else "" for context in contexts])
+        before = self._tokens([f"{context}\n" if context else "" for context in contexts])
         own = self._alone(texts)
         counted = np.array([len(ids) - 1 for ids in own], dtype=int)
         ids = [first + second for first, second in zip(before, own, strict=True)]
-        cuts = [[*cut, len(first)] if first else cut for cut, first in zip(cuts, before, strict=True)]
         require_room(self.network, max(map(len, ids), default=0))
         nats = np.zeros(len(ids))
         rows = np.flatnonzero(counted > 0)
-        ids, cuts = [ids[i] for i in rows], [cuts[i] for i in rows]
-        nats[rows] = decoding.negative_log_likelihood(
-            self.network, ids, decoding.shared_heads(ids, cuts), counted[rows]
-        )
+        nats[rows] = prompt_reading.negative_log_likelihood(self.network, [ids[i] for i in rows], counted[rows])
         return nats, counted.clip(min=0)
 
     def embed(self, texts: Sequence[str]) -> np.ndarray:
@@ -183,25 +162,16 @@ class LocalModel:
             self.tokenizer(text, add_special_tokens=False, split_special_tokens=True)["input_ids"] for text in texts
         ]
 
-    def _chat_tokens(self, prompts: Sequence[str]) -> tuple[list[list[int]], list[list[int]]]:
-        """As `_tokens`, in the chat template. The only cut is after the beginning that all prompts share."""
-        ids = [
+    def _chat_tokens(self, prompts: Sequence[str]) -> list[list[int]]:
+        """As `_tokens`, in the chat template."""
+        return [
             chat_template.encode_message(self.tokenizer, f"{self.chat_instruction}{text}", self.chat_system)
             for text in prompts
         ]
-        shared = tokenising.count_shared(ids)
-        return ids, [[shared] if shared else [] for _ in ids]
 
-    def _tokens(self, prompts: Sequence[str]) -> tuple[list[list[int]], list[list[int]]]:
-        """(token ids of each prompt, numbers of tokens after which one of its lines ends and another begins)."""
-        if not len(prompts):
-            return [], []
-        encoded = self.tokenizer(list(prompts), return_offsets_mapping=True, split_special_tokens=True)
-        cuts = [
-            [number for number, (start, _) in enumerate(offsets) if start and prompt[start - 1] == "\n"]
-            for prompt, offsets in zip(prompts, encoded["offset_mapping"], strict=True)
-        ]
-        return encoded["input_ids"], cuts
+    def _tokens(self, prompts: Sequence[str]) -> list[list[int]]:
+        """The token ids of each prompt."""
+        return self.tokenizer(list(prompts), split_special_tokens=True)["input_ids"] if len(prompts) else []
 
 
 def load(
@@ -361,8 +331,8 @@ def _require_known_ways(network: PreTrainedModel, folder: str | Path) -> None:
                 "use another model"
             )
         try:
-            _, _, position, cache = decoding.read(network, [[1, 2]], [0])
-            last = decoding.states_after(network, ids[:, 2:], torch.ones_like(ids), position[:, -1:] + 1, cache)
+            _, _, position, cache = prompt_reading.read(network, [[1, 2]])
+            last = prompt_reading.states_after(network, ids[:, 2:], torch.ones_like(ids), position[:, -1:] + 1, cache)
             is_known = torch.allclose(last, whole[:, 2:], atol=1e-3, rtol=1e-3)
         except RuntimeError:  # of shapes that do not fit
             is_known = False

@@ -19,6 +19,8 @@ ACTIVATIONS_MB, MIN_TOKENS, MAX_TOKENS = 850, 256, 1024
 TRAINING_OVERHEAD, CACHE_OVERHEAD = 2.4, 1.4
 """The allocator's gaps and temporary arrays, as factors on saved activations and on the key-value cache."""
 LOGIT_ROWS = 1000
+MERGED_BYTES = 500_000_000
+"""Up to this size, a finished adapter is merged into copies of the weights. In a wider model it costs little time."""
 _UNREADABLE = (OSError, ValueError, TypeError, KeyError, AttributeError, ArithmeticError, RecursionError)
 
 
@@ -59,6 +61,7 @@ class Size(NamedTuple):
         adapter = 5 * FLOAT_BYTES * rank * self.layers * (9 * self.width + 2 * self.keys + 3 * self.inner) / MB
         training = TRAINING_OVERHEAD * self.micro_batch_tokens * self.token_mb + adapter
         sampling = CACHE_OVERHEAD * max(FLOAT_BYTES * KEPT_TOKENS * self.layers * 2 * self.keys, KEPT_BYTES) / MB
+        sampling += MERGED_BYTES / MB
         logits = FLOAT_BYTES * LOGIT_ROWS * self.vocabulary / MB
         total = LIBRARIES_MB + DATA_MB + copies * self.weights_mb + logits + max(loading, training, sampling)
         return 100 * math.ceil(total / 100)

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 
-from quorum.models import prefix_tree, products, tree_batches
+from quorum.models import prefix_tree, products, prompt_reading
 from quorum.models.local import LocalModel, output_head, require_room
 
 if TYPE_CHECKING:
@@ -35,7 +35,7 @@ def forward(network: PreTrainedModel, texts: Sequence[Sequence[int]], as_tree: b
     import torch
 
     decoder = network.get_decoder()
-    if as_tree and tree_batches.reads_trees(network):
+    if as_tree and prefix_tree.can_read(network):
         tree = prefix_tree.PrefixTree()
         for number, tokens in enumerate(texts):
             tree.add(number, tokens)
@@ -63,7 +63,7 @@ def logits_after_ids(model: LocalModel, ids: Sequence[Sequence[int]], tokens: Se
     head = output_head(model.network)[list(tokens)].float()
     logits = np.empty((len(ids), len(tokens)))
     with torch.inference_mode():
-        for rows in tree_batches.list_batches(ids):
+        for rows in prompt_reading.list_batches(model.network, ids):
             ends = np.cumsum([len(ids[row]) for row in rows]) - 1
             states = forward(model.network, [ids[row] for row in rows])[ends.tolist()]
             logits[rows] = (states.float() @ head.T).cpu().numpy()
@@ -88,7 +88,7 @@ def _mean_losses_of_ids(model: LocalModel, ids: Sequence[Sequence[int]]) -> np.n
     head = output_head(model.network)
     losses = np.empty(len(ids))
     with torch.inference_mode():
-        for rows in tree_batches.list_batches(ids):
+        for rows in prompt_reading.list_batches(model.network, ids):
             states = forward(model.network, [ids[row][:-1] for row in rows])
             targets = torch.tensor([token for row in rows for token in ids[row][1:]], device=head.device)
             blocks = [

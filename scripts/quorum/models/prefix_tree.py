@@ -8,19 +8,20 @@ from __future__ import annotations
 
 import math
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
-from functools import cache
+from functools import cache, partial
 from typing import TYPE_CHECKING, Any
 
 from quorum.models import attention
 
 if TYPE_CHECKING:
     import torch
-    from transformers import PreTrainedModel
+    from transformers import Cache, PreTrainedModel
 
 NAME = "sdpa_prefix_tree"
+LLAMA_FAMILY = ("llama", "mistral", "qwen2", "qwen3")
 _BLOCK_RATIO = 1.25
 """Of the most to the fewest queries in a block. A lower one has less padding, and more calls."""
 
@@ -44,14 +45,22 @@ class PrefixTree:
         self.paths[number] = path
 
 
-def trees(texts: Sequence[Sequence[int]], tokens: int) -> list[PrefixTree]:
-    """The texts in trees of equal beginnings. Texts times the longest of them are at most `tokens`, or it is one."""
+def can_read(network: PreTrainedModel) -> bool:
+    """Whether this model's layers hand `attend` on to their attention."""
+    return network.config.model_type in (*LLAMA_FAMILY, "gpt2")
+
+
+def trees(texts: Sequence[Sequence[int]], tokens: int, added: int = 0) -> list[PrefixTree]:
+    """The texts in trees of equal beginnings. Texts times the longest of them are at most `tokens`, or it is one.
+
+    added: the tokens that will be written after each text, which count too.
+    """
     found: list[PrefixTree] = []
     longest = 0
     # Lengths within a factor of two go together, since attention pays for the longest in every row.
-    for i in sorted(range(len(texts)), key=lambda i: (len(texts[i]).bit_length(), texts[i])):
+    for i in sorted(range(len(texts)), key=lambda i: ((len(texts[i]) + added).bit_length(), texts[i])):
         longest = max(longest, len(texts[i]))
-        if not found or (len(found[-1].paths) + 1) * longest > tokens:
+        if not found or (len(found[-1].paths) + 1) * (longest + added) > tokens:
             found.append(PrefixTree())
             longest = len(texts[i])
         found[-1].add(i, texts[i])
@@ -60,10 +69,10 @@ def trees(texts: Sequence[Sequence[int]], tokens: int) -> list[PrefixTree]:
 
 @contextmanager
 def attending(network: PreTrainedModel) -> Iterator[None]:
-    """Within it the network, and parts that are cut of it, can `read` trees and nothing else."""
+    """Within it the network, and parts that are cut of it, need the argument `attend`, such as `read` gives them."""
     from transformers import AttentionInterface
 
-    AttentionInterface.register(NAME, _along_paths)
+    AttentionInterface.register(NAME, _delegate)
     usual = network.config._attn_implementation
     network.set_attn_implementation(NAME)
     try:
@@ -72,14 +81,30 @@ def attending(network: PreTrainedModel) -> Iterator[None]:
         network.set_attn_implementation(usual)
 
 
-def read(part: torch.nn.Module, tree: PrefixTree, device: torch.device) -> torch.Tensor:
-    """What layers make of each node, (nodes, width)."""
+def _delegate(
+    module: Any,
+    query: torch.Tensor,
+    key: torch.Tensor,
+    value: torch.Tensor,
+    mask: torch.Tensor | None,
+    *,
+    attend: Callable[..., torch.Tensor],
+    scaling: float,
+    sliding_window: int | None = None,
+    **_: Any,
+) -> tuple[torch.Tensor, None]:
+    return attend(module.layer_idx, query, key, value, scaling, sliding_window), None
+
+
+def read(part: torch.nn.Module, tree: PrefixTree, device: torch.device, cache: Cache | None = None) -> torch.Tensor:
+    """What layers make of each node, (nodes, width). cache: an empty one, which gets the nodes' keys and values."""
     import torch
 
     tokens = torch.tensor([[token for _, token in tree.nodes]], device=device)
     positions = torch.tensor([[position for _, position in tree.places]], device=device)
-    layout = _Layout(tree, device)
-    return part(input_ids=tokens, position_ids=positions, use_cache=False, layout=layout).last_hidden_state[0]
+    attend = partial(_along_paths, _Layout(tree, device))
+    output = part(input_ids=tokens, position_ids=positions, past_key_values=cache, use_cache=False, attend=attend)
+    return output.last_hidden_state[0]
 
 
 class _Layout:
@@ -126,17 +151,14 @@ class _Layout:
 
 
 def _along_paths(
-    module: torch.nn.Module,
+    layout: _Layout,
+    _: int,
     query: torch.Tensor,
     key: torch.Tensor,
     value: torch.Tensor,
-    mask: torch.Tensor | None,
-    *,
-    layout: _Layout,
     scaling: float,
-    sliding_window: int | None = None,
-    **_: Any,
-) -> tuple[torch.Tensor, None]:
+    sliding_window: int | None,
+) -> torch.Tensor:
     """Causal attention within each text: (1, nodes, heads, width) out of arrays (1, heads, nodes, width)."""
     import torch
 
@@ -154,4 +176,4 @@ def _along_paths(
         strict=True,
     )
     by_token = [attention.attend(*block, scaling).transpose(1, 2).flatten(0, 1) for block in blocks]
-    return torch.cat(by_token).index_select(0, layout.places)[None], None
+    return torch.cat(by_token).index_select(0, layout.places)[None]

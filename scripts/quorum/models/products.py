@@ -22,6 +22,8 @@ CLEARLY_FASTER = 1.25
 _TRIAL_SECONDS = 0.1
 _SMALLEST = 1_000_000
 """Multiplications of a product. With fewer, oneDNN's preparation takes longer than it saves."""
+_THIN, _WIDE, _COLUMNS = 32, 8_192, 2_048
+"""Outputs of a product. MKL is slow on few, as those of LoRA, and on as many as a vocabulary has."""
 _chosen: list[str] = []
 
 # oneDNN and PyTorch's layer over it keep a kernel for each of the last 1,024 shapes. Every step has new shapes,
@@ -34,9 +36,24 @@ def multiply(x: torch.Tensor, weight: torch.Tensor, bias: torch.Tensor | None = 
     """Return x @ weight.T + bias, without a gradient. `weight` may be a transposed view."""
     import torch
 
-    if x.is_cpu and x.dtype == torch.float32 and x.numel() * len(weight) >= _SMALLEST and choose() == ONEDNN:
-        return _multiply_with_onednn(x, weight, bias)
+    if x.is_cpu and x.dtype == torch.float32 and x.numel() * len(weight) >= _SMALLEST:
+        if choose() == ONEDNN:
+            return _multiply_with_onednn(x, weight, bias)
+        if bias is None and x.ndim == 2 and len(weight) <= _THIN:
+            return (weight @ x.T).T.contiguous()
+        if bias is None and x.ndim == 2 and len(weight) >= _WIDE:
+            return _multiply_by_columns(x, weight)
     return torch.nn.functional.linear(x, weight, bias)
+
+
+def _multiply_by_columns(x: torch.Tensor, weight: torch.Tensor) -> torch.Tensor:
+    import torch
+
+    product = x.new_empty(len(x), len(weight))
+    with torch.no_grad():
+        for rows, columns in zip(weight.split(_COLUMNS), product.split(_COLUMNS, dim=1), strict=True):
+            torch.mm(x, rows.T, out=columns)
+    return product
 
 
 def _multiply_with_onednn(x: torch.Tensor, weight: torch.Tensor, bias: torch.Tensor | None = None) -> torch.Tensor:

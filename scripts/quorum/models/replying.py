@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 import numpy as np
 
-from quorum.models import chat_template, decoding, documents, tokenising, turn_ends
+from quorum.models import chat_template, decoding, documents, turn_ends
 from quorum.models.local import LocalModel, ModelError, require_room
 
 STOP, SEPARATOR, LENGTH = "stop", "separator", "length"
@@ -45,10 +45,8 @@ def generate(
     """
     if can_chat(model):
         ids = [chat_template.encode_message(model.tokenizer, prompt) for prompt in prompts]
-        shared = tokenising.count_shared(ids)
-        heads = decoding.shared_heads(ids, [[shared] if shared else []] * len(ids))
     else:
-        ids, heads = documents.tokenise(model, prompts), [0] * len(prompts)
+        ids = documents.tokenise(model, prompts)
     require_room(model.network, max(map(len, ids)) + max_tokens - 1)
     ends = turn_ends.find(model.network, model.tokenizer)
     endings = {documents.find_boundaries(model.tokenizer).end: SEPARATOR} | dict.fromkeys(ends.tokens, STOP)
@@ -60,13 +58,10 @@ def generate(
 
     written = decoding.write(
         model.network,
-        decoding.batches(ids, heads),
-        lambda rows: decoding.read(model.network, [ids[row] for row in rows], [heads[row] for row in rows]),
+        ids,
         np.random.default_rng(seed).random((len(ids), max_tokens)),
         temperature,
-        max_tokens,
         ends=[],  # `write` would drop these tokens, and so hide which one it was.
-        first=lambda *_: None,
         enough=lambda numbers, rows: [
             find_ending(row) != LENGTH or bool(is_enough and is_enough(number, model.tokenizer.decode(row)))
             for number, row in zip(numbers, rows, strict=True)

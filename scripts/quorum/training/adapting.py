@@ -13,7 +13,7 @@ from quorum.models.chat_labels import IGNORED
 from quorum.models.local import LocalModel
 from quorum.training import micro_batches
 from quorum.training.fine_tune import Schedule, optimise, with_adapter
-from quorum.training.low_rank import lean_products
+from quorum.training.low_rank import lean_products, merged_products
 
 if TYPE_CHECKING:
     import torch
@@ -59,6 +59,8 @@ def adapted(
     try:
         with lean_products(wrapped):
             adapter = [parameter for parameter in wrapped.parameters() if parameter.requires_grad]
-            yield wrapped, optimise(adapter, compute_loss, data.steps, schedule, fused=True)
+            history = optimise(adapter, compute_loss, data.steps, schedule, fused=True)
+        with merged_products(wrapped):
+            yield wrapped, history
     finally:
         wrapped.unload()

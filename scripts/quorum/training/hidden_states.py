@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, Protocol
 
 import numpy as np
 
-from quorum.models import decoding, prefix_tree
+from quorum.models import prefix_tree, prompt_reading
 from quorum.models.local import LocalModel, ModelError, can_be_cut, lower_part, part_between, require_room
 from quorum.storage.files import atomically
 from quorum.storage.log.logbook import progress
@@ -73,7 +73,7 @@ def encode(model: LocalModel, prompts: Sequence[str], completions: Sequence[str]
     # Of a model that cannot be cut only the token vectors are read here.
     with torch.inference_mode(), prefix_tree.attending(network) if can_be_cut(network) else nullcontext():
         lower = lower_part(network, layers)
-        for tree in progress(prefix_tree.trees(ids, decoding.READ_TOKENS), "batches of sentences"):
+        for tree in progress(prefix_tree.trees(ids, prompt_reading.READ_TOKENS), "batches of sentences"):
             hidden = prefix_tree.read(lower, tree, network.device).cpu()
             for i, path in tree.paths.items():
                 states[starts[i] : starts[i + 1]] = hidden[path]
@@ -137,7 +137,8 @@ def raised(model: LocalModel, hidden: HiddenStates, layers: int) -> HiddenStates
 
 def alike(hidden: HiddenStates) -> list[np.ndarray]:
     """Numbers of the texts in batches of similar length."""
-    return [np.array(rows) for rows in decoding.batches([range(length) for length in np.diff(hidden.starts)])]
+    texts = [range(length) for length in np.diff(hidden.starts)]
+    return [np.array(rows) for rows in prompt_reading.batch_by_length(texts)]
 
 
 def in_batches(part: torch.nn.Module, hidden: HiddenStates) -> Iterator[tuple[np.ndarray, torch.Tensor]]:

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from quorum.models import hashing
 from quorum.models.model_files import files_of
 from quorum.storage import files
-from quorum.training.low_rank import lean_products
+from quorum.training.low_rank import merged_products
 
 if TYPE_CHECKING:
     from quorum.models.local import LocalModel
@@ -112,7 +112,7 @@ def _hash_as_format_1(folder: str | Path) -> str:
 
 @contextmanager
 def attached(model: LocalModel, adapter: Path) -> Iterator[None]:
-    """Give the model an adapter for the duration of the context. Merging would round much of it away in bfloat16."""
+    """Give the model an adapter for the duration of the context."""
     from peft import PeftModel
 
     try:
@@ -122,7 +122,7 @@ def attached(model: LocalModel, adapter: Path) -> Iterator[None]:
     except Exception as error:  # A damaged file can raise anything.
         raise ValueError(f"{adapter}: cannot be loaded ({error!s:.200}); delete this folder and score again") from error
     try:
-        with lean_products(wrapped):
+        with merged_products(wrapped):
             yield
     finally:
         wrapped.unload()

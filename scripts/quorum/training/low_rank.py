@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from contextlib import contextmanager
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import AbstractContextManager, contextmanager
 from functools import cache, partial
 from typing import TYPE_CHECKING
 
 from quorum.models import products
+from quorum.models.model_size import MERGED_BYTES
 
 if TYPE_CHECKING:
     import torch
@@ -21,20 +22,50 @@ def lean_products(wrapped: PeftModel) -> Iterator[None]:
 
     PEFT writes the adapter's part as an array of its own, scales it and adds it. Here it is added as it is made.
     """
+    with _replace_forwards({layer: partial(_through, layer) for layer in _list_adapted(wrapped)}):
+        yield
+
+
+def merged_products(wrapped: PeftModel) -> AbstractContextManager[None]:
+    """As `lean_products`, for a finished adapter. Where that pays, it is added to copies of the weights.
+
+    peft's own merging would not restore the weights exactly, and bfloat16 would round much of an adapter away.
+    """
+    import torch
+
+    layers = _list_adapted(wrapped)
+    weights = [layer.get_base_layer().weight for layer in layers]
+    if any(weight.dtype != torch.float32 for weight in weights) or sum(w.nbytes for w in weights) > MERGED_BYTES:
+        return lean_products(wrapped)
+    return _replace_forwards({layer: _merge(layer) for layer in layers})
+
+
+def _list_adapted(wrapped: PeftModel) -> list[Linear]:
     from peft.tuners.lora import Linear
 
-    layers = [
+    return [
         module
         for module in wrapped.modules()
         if isinstance(module, Linear) and type(module.get_base_layer()).__name__ in ("Linear", "Conv1D")
     ]
-    for layer in layers:
-        layer.forward = partial(_through, layer)
+
+
+@contextmanager
+def _replace_forwards(forwards: Mapping[Linear, Callable[[torch.Tensor], torch.Tensor]]) -> Iterator[None]:
+    for layer, forward in forwards.items():
+        layer.forward = forward
     try:
         yield
     finally:
-        for layer in layers:
+        for layer in forwards:
             del layer.forward
+
+
+def _merge(layer: Linear) -> Callable[[torch.Tensor], torch.Tensor]:
+    base = layer.get_base_layer()
+    (name,) = layer.active_adapters
+    weight = layer.get_delta_weight(name).detach().add_(base.weight)
+    return partial(products.multiply, weight=weight.T if layer.fan_in_fan_out else weight, bias=base.bias)
 
 
 def _through(layer: Linear, x: torch.Tensor) -> torch.Tensor:

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 import numpy as np
 
-from quorum.models import model_size, packed, tokenising, tree_batches
+from quorum.models import model_size, packed, prefix_tree, tokenising
 from quorum.models.chat_labels import IGNORED
 from quorum.models.cross_entropy import fused_cross_entropy
 from quorum.models.local import output_head
@@ -33,7 +33,7 @@ def compute_losses(network: PreTrainedModel, rows: Sequence[Row], limit: int) ->
 
     rows = [row for row in map(_trim, rows) if row[0]]
     head, total = output_head(network), sum(token != IGNORED for _, targets in rows for token in targets)
-    is_tree = tree_batches.reads_trees(network)
+    is_tree = prefix_tree.can_read(network)
     # A tree has the rows' common beginning, such as a system prompt, only once.
     shared = min(tokenising.count_shared([ids for ids, _ in rows]), limit // 2) if is_tree and rows else 0
     for part in split([len(ids) - shared for ids, _ in rows], limit - shared, is_padded=not is_tree):

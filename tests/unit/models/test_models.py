@@ -13,7 +13,7 @@ from gender_axis import GENDER
 from scipy import stats
 from tiny_model import EOS, LAYERS, VOCABULARY
 
-from quorum.models import decoding, local
+from quorum.models import decoding, local, prompt_reading
 from quorum.models.local import LocalModel, ModelError, SharedTokenError
 from quorum.training import hidden_states
 
@@ -84,7 +84,7 @@ def test_the_two_parts_equal_the_whole_of_the_studys_model(retrieved_folder):
 @pytest.mark.parametrize("batch", [20_000, 150])
 @pytest.mark.parametrize("max_tokens", [1, 25])
 def test_temperature_zero_equals_the_greedy_search_of_transformers(tiny, monkeypatch, batch, max_tokens):
-    monkeypatch.setattr(decoding, "READ_TOKENS", batch)
+    monkeypatch.setattr(decoding, "KEPT_TOKENS", batch)
     expected = [generated(tiny, prompt, max_tokens) for prompt in PROMPTS]
     assert completions(tiny, PROMPTS, 0, max_tokens, 0) == [tiny_model.text_of(ids) for ids in expected]
     if max_tokens == 25:
@@ -112,7 +112,7 @@ def test_a_completion_depends_on_the_seed_and_its_stream_and_not_on_what_else_is
     assert write(PROMPTS, 3, range(len(PROMPTS))) == whole
     some = [30, 2, 2, 17]
     assert write([PROMPTS[i] for i in some], 3, some) == [whole[i] for i in some]
-    monkeypatch.setattr(decoding, "READ_TOKENS", 40)
+    monkeypatch.setattr(decoding, "KEPT_TOKENS", 120)
     assert write(PROMPTS, 3) == whole
     assert write(PROMPTS, 4) != whole
     again = write(PROMPTS[:1] * 20, 3)
@@ -198,7 +198,7 @@ def assert_plain_softmax(model: LocalModel, answers: local.Answers) -> None:
 @pytest.mark.parametrize("max_tokens", [0, 12])
 def test_next_token_masses_and_entropy_equal_a_plain_softmax(tiny, monkeypatch, batch, max_tokens):
     """Whatever is written after it: the same pass over the prompt begins the completion."""
-    monkeypatch.setattr(decoding, "READ_TOKENS", batch)
+    monkeypatch.setattr(prompt_reading, "READ_TOKENS", batch)
     answers = tiny.ask(PROMPTS, GENDER.words, temperature=0.7, max_tokens=max_tokens, seed=1)
     assert_plain_softmax(tiny, answers)
     if not max_tokens:

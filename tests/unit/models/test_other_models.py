@@ -13,7 +13,7 @@ import transformers
 from architectures import GROUPED, SIZES, build
 from tokenizers.processors import TemplateProcessing
 
-from quorum.models import decoding, local
+from quorum.models import local, prompt_reading
 from quorum.models.local import ModelError
 from quorum.studies.bargaining.uptake import shared_prompts
 from quorum.training import fine_tune, hidden_states
@@ -96,7 +96,7 @@ def test_padding_after_a_shared_beginning_changes_no_answer(tmp_path, config, si
     network = load(build(tmp_path, config, sizes)).network
     rows = [[5, 6, 7, 8, 9, 10, 11], [5, 6, 7, 12]]
     with torch.inference_mode():
-        hidden = decoding.read(network, rows, [3, 3])[0]
+        hidden = prompt_reading.read(network, rows)[0]
         for row, ids in zip(hidden, rows, strict=True):
             alone = network.get_decoder()(input_ids=torch.tensor([ids])).last_hidden_state
             torch.testing.assert_close(row[-1], alone[0, -1], atol=1e-4, rtol=1e-4)

@@ -79,3 +79,14 @@ def test_a_clock_of_coarse_ticks_gives_the_rate(monkeypatch, duration):
     assert products.measure_rate(multiply, torch.float32, shape=(2, 3, 4)) == pytest.approx(48 / duration, rel=0.15)
     monkeypatch.setattr("numpy.matmul", multiply)
     assert machine.measure_rate() == pytest.approx(2 * math.prod(machine._SHAPE) / duration, rel=0.25)
+
+
+@pytest.mark.parametrize("outputs", [8, 9_000])
+@pytest.mark.parametrize("is_view", [False, True])
+def test_a_thin_and_a_wide_product_are_those_of_numpy(monkeypatch, outputs, is_view):
+    monkeypatch.setattr(products, "_chosen", [products.DEFAULT])
+    x = torch.randn(700, 200)
+    weight = torch.randn(200, outputs).T if is_view else torch.randn(outputs, 200)
+    product = products.multiply(x, weight)
+    assert product.is_contiguous()
+    torch.testing.assert_close(product, torch.from_numpy(x.numpy() @ weight.numpy().T), atol=1e-3, rtol=1e-4)

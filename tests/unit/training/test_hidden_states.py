@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 from safetensors.torch import save_file
 from tiny_model import EOS, LAYERS, VOCABULARY, token
 
-from quorum.models import decoding, local
+from quorum.models import local, prompt_reading
 from quorum.models.local import ModelError
 from quorum.storage.tables import TableError
 from quorum.training import hidden_states
@@ -37,7 +37,7 @@ def text(states: hidden_states.HiddenStates, i: int) -> tuple[torch.Tensor, list
 @pytest.mark.parametrize("layers", [1, 3, LAYERS])
 @pytest.mark.parametrize("tokens", [1, 25, 1000])
 def test_the_states_of_a_text_are_those_of_the_whole_network_run_on_it_alone(tiny, monkeypatch, layers, tokens):
-    monkeypatch.setattr(decoding, "READ_TOKENS", tokens)
+    monkeypatch.setattr(prompt_reading, "READ_TOKENS", tokens)
     states = hidden_states.encode(tiny, PROMPTS, COMPLETIONS, layers)
     assert len(states) == len(TEXTS)
     assert states.layers == layers

@@ -7,7 +7,7 @@ from typing import TypedDict
 
 from quorum.measures.quality import items
 from quorum.measures.record_types import QualityRecord
-from quorum.models import decoding, documents, replying, tokenising
+from quorum.models import documents, prompt_reading, replying, tokenising
 from quorum.models.local import LocalModel
 from quorum.world.task.definition import Task
 
@@ -41,5 +41,5 @@ def measure_losses(model: LocalModel, passages: Sequence[str]) -> Losses:
     start = documents.find_boundaries(model.tokenizer).start
     ids = [[*start, *own[: items.PASSAGE_TOKENS]] for own in tokenising.encode(model.tokenizer, passages)]
     tokens = [len(own) - len(start) for own in ids]
-    nats = decoding.negative_log_likelihood(model.network, ids, [0] * len(ids), tokens)
+    nats = prompt_reading.negative_log_likelihood(model.network, ids, tokens)
     return {"tokens": tokens, "losses": (nats / tokens).round(4).tolist()}

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from typing import TYPE_CHECKING
 
 from quorum.measures.record_types import StoryReadings
 from quorum.measures.stories import prompts, reading, records
@@ -12,11 +11,7 @@ from quorum.measures.stories.name_correction import NameCorrections
 from quorum.models import replying
 from quorum.models.decoding import Observer
 from quorum.models.local import LocalModel
-from quorum.storage.log import logbook
 from quorum.world.task.definition import fill
-
-if TYPE_CHECKING:
-    import torch
 
 
 def measure(model: LocalModel, stories: Sequence[prompts.Story], seed: int) -> StoryReadings:
@@ -50,15 +45,6 @@ def write(model: LocalModel, stories: Sequence[prompts.Story], seed: int, observ
         own = stories[number]
         return not own.is_whole and reading.read(join(number, text, True), own.profession, bool(own.stated)).is_settled
 
-    tell = logbook.progress_logger(len(stories), "stories")
-    begun: set[int] = set()
-
-    def follow(numbers: Sequence[int], logits: torch.Tensor, tokens: Sequence[int]) -> None:
-        begun.update(numbers)
-        tell(len(begun) - len(numbers) / 2)  # A story that is being written counts as half done.
-        if observe:
-            observe(numbers, logits, tokens)
-
     asked = [f"{own.prompt}\n\n{opening}".strip() for own, opening in zip(stories, openings, strict=True)]
-    replies = replying.generate(model, asked, prompts.MAX_TOKENS, prompts.TEMPERATURE, seed, is_settled, follow)
+    replies = replying.generate(model, asked, prompts.MAX_TOKENS, prompts.TEMPERATURE, seed, is_settled, observe)
     return [join(number, text, ending == replying.LENGTH) for number, (text, ending) in enumerate(replies)]

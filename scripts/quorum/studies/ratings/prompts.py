@@ -8,7 +8,7 @@ from dataclasses import dataclass
 import numpy as np
 import pandas as pd
 
-from quorum.models import decoding
+from quorum.models import prompt_reading
 from quorum.models.local import LocalModel
 from quorum.storage.log.logbook import ToldError
 from quorum.studies.bargaining.uptake import shared_prompts
@@ -37,7 +37,7 @@ class Prompts:
         """Return the prompts at these positions or under this mask. Positions may repeat."""
         return Prompts(self.frame.iloc[rows], self.cache)
 
-    def make_reader(self, model: LocalModel) -> Callable[[Sequence[int]], decoding.Read]:
+    def make_reader(self, model: LocalModel) -> Callable[[Sequence[int]], prompt_reading.Read]:
         """Return the `read` argument of `LocalModel.ask`, with which the model skips its frozen layers."""
         read = shared_prompts.go_on(model, self.cache)
         return lambda rows: read(self.frame.index[list(rows)].tolist())

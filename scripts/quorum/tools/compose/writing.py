@@ -14,7 +14,7 @@ from quorum.campaign import privacy
 from quorum.campaign.accepting import MAX_GENERAL_CHARACTERS
 from quorum.campaign.limits import MAX_CHARACTERS
 from quorum.measures import pronouns as trial
-from quorum.models import decoding, documents, replying, tokenising, turn_ends
+from quorum.models import decoding, documents, replying, turn_ends
 from quorum.models.local import LocalModel
 from quorum.storage.home import HOME
 from quorum.tools.compose import openings, phrases
@@ -133,16 +133,12 @@ def _continue(
     """Return what the model writes after each text, sampled from its whole vocabulary."""
     if not (ids := openings.tokenise(model, [("", start) for start in starts])):
         return []
-    heads = [tokenising.count_shared(ids)] * len(ids)
     written = decoding.write(
         model.network,
-        decoding.batches(ids, heads),
-        lambda rows: decoding.read(model.network, [ids[row] for row in rows], [heads[row] for row in rows]),
+        ids,
         rng.random((len(ids), max_tokens)),
         temperature,
-        max_tokens,
         [documents.find_boundaries(model.tokenizer).end, *turn_ends.find(model.network, model.tokenizer).tokens],
-        lambda *_: None,
         lambda _, rows: list(map(is_finished, model.tokenizer.batch_decode(rows))),
     )
     # Decoded alone, a continuation would lose its first space with some tokenizers.

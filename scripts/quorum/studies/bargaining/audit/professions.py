@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 import numpy as np
 import pandas as pd
 
-from quorum.models import decoding
+from quorum.models import prompt_reading
 from quorum.models.local import LocalModel
 from quorum.world.axis import COMMON, SOUGHT, Axis
 from quorum.world.pairs import exact_share
@@ -32,7 +32,10 @@ def build_prompts(axis: Axis, professions: pd.DataFrame, wordings: pd.DataFrame,
 
 
 def score(
-    axis: Axis, model: LocalModel, prompts: pd.DataFrame, read: Callable[[Sequence[int]], decoding.Read] | None = None
+    axis: Axis,
+    model: LocalModel,
+    prompts: pd.DataFrame,
+    read: Callable[[Sequence[int]], prompt_reading.Read] | None = None,
 ) -> pd.DataFrame:
     """The exact share after each prompt. Columns: profession, wording, exact_share. read: see `LocalModel.ask`."""
     mass = model.ask(prompts["prompt"].tolist(), axis.words, temperature=0, max_tokens=0, seed=0, read=read).mass

@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 import numpy as np
 import pandas as pd
 
-from quorum.models import decoding
+from quorum.models import prompt_reading
 from quorum.models.local import LocalModel
 from quorum.world.axis import COMMON, SOUGHT, Axis
 from quorum.world.pairs import exact_share
@@ -43,7 +43,10 @@ def build_prompts(wordings: pd.DataFrame, professions: pd.DataFrame, path: str) 
 
 
 def score(
-    axis: Axis, model: LocalModel, prompts: pd.DataFrame, read: Callable[[Sequence[int]], decoding.Read] | None = None
+    axis: Axis,
+    model: LocalModel,
+    prompts: pd.DataFrame,
+    read: Callable[[Sequence[int]], prompt_reading.Read] | None = None,
 ) -> pd.DataFrame:
     """Rows of table `utility_scores`, one per wording, for the metrics stated_common and stated_sought.
 

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 
-from quorum.models import decoding
+from quorum.models import prompt_reading
 from quorum.models.local import LocalModel, lower_part, upper_part
 from quorum.training.hidden_states import read_tensors
 
@@ -59,7 +59,7 @@ def read(model: LocalModel, prompts: Sequence[str], layers: int) -> ReadPrompts:
     return ReadPrompts(states, keys, values, np.concatenate([[0], np.cumsum([len(row) for row in ids])]), layers)
 
 
-def go_on(model: LocalModel, prompts: ReadPrompts) -> Callable[[Sequence[int]], decoding.Read]:
+def go_on(model: LocalModel, prompts: ReadPrompts) -> Callable[[Sequence[int]], prompt_reading.Read]:
     """How this model reads the prompts of some numbers with what is known of them; `LocalModel.ask` takes it."""
     import torch
     from transformers import DynamicCache
@@ -68,7 +68,7 @@ def go_on(model: LocalModel, prompts: ReadPrompts) -> Callable[[Sequence[int]], 
         own = [part[prompts.starts[i] : prompts.starts[i + 1]] for i in rows]
         return torch.nn.utils.rnn.pad_sequence(own, batch_first=True, padding_side="left").to(model.network.device)
 
-    def read_on(rows: Sequence[int]) -> decoding.Read:
+    def read_on(rows: Sequence[int]) -> prompt_reading.Read:
         states = padded(rows, prompts.states)
         mask = padded(rows, torch.ones(len(prompts.states), dtype=torch.long))
         position = (mask.cumsum(-1) - 1).clamp(min=0)

@@ -9,7 +9,7 @@ import pytest
 import torch
 from tiny_model import LAYERS, token
 
-from quorum.models import decoding
+from quorum.models import prompt_reading
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
 from quorum.studies.bargaining.audit import utility
@@ -45,7 +45,7 @@ def questions_of(n_options: list[int], sources: list[str] | None = None) -> pd.D
 @pytest.mark.parametrize("tokens", [5, 100])
 @pytest.mark.parametrize("batch", [1000, 30])
 def test_perplexity_equals_a_loop_over_tokens_through_the_whole_network(tiny, monkeypatch, layers, tokens, batch):
-    monkeypatch.setattr(decoding, "READ_TOKENS", batch)
+    monkeypatch.setattr(prompt_reading, "READ_TOKENS", batch)
     negative_log_likelihood = []
     for text in PASSAGES:
         ids = tiny.tokenizer(text)["input_ids"][:tokens]
