@@ -77,8 +77,9 @@ def describe_plan():
 
     table, sentences = shipped("resources/durations.csv"), config["world"]["background_size"]
     seconds = durations.expected(by_benchmark, table, sentences, adjust)
-    planned = [(job.id, job.rule, seconds.get(benchmark)) for benchmark, job in by_benchmark.items()]
-    return durations.estimate(by_benchmark, seconds, fit.cores) + fit.text, {"jobs": planned, "cores": fit.cores}
+    planned = [machine.schedule_job(job, seconds.get(benchmark, 0)) for benchmark, job in by_benchmark.items()]
+    unknown = {job.rule for benchmark, job in by_benchmark.items() if benchmark not in seconds}
+    return durations.estimate(planned, unknown, fit.cores) + fit.text, {"jobs": planned, "cores": fit.cores}
 
 
 def announce_dry_run():

@@ -26,7 +26,7 @@ rule trace_task:
     benchmark:
         f"results/benchmarks/trace_task/{task_plan.TRAINING}.tsv"
     priority: 3
-    threads: lambda wildcards: JOBS.count_threads(is_last=True)
+    threads: lambda wildcards: JOBS.count_threads()
     resources:
         **on_model(30, methods=["lora"]),
     params:

@@ -25,7 +25,7 @@ rule train_task:
         f"results/benchmarks/train_task/{task_plan.TRAINING}.tsv"
     # The longest jobs of a whole run, so they and their inputs go first.
     priority: 4
-    threads: lambda wildcards: JOBS.count_threads(is_last=False)
+    threads: lambda wildcards: JOBS.count_threads()
     resources:
         **on_model(60, methods=["lora"], rank=JOBS.get_rank),
     params:

@@ -10,7 +10,7 @@ logbook.start(snakemake.log[0])
 files, job = dict(snakemake.input.items()), snakemake.params.job
 task, seed = Task(snakemake.wildcards.task, job["content"]), int(snakemake.wildcards.seed)
 if "contributions" not in files:  # The time left of one training says nothing about a job with many.
-    logbook.report_progress(0.3)
+    logbook.report_progress(0.1)
 owner = estimate_inputs.load_owner(task, files, job["tokens"], snakemake.threads)
 if "contributions" in files:
     measurements.write(trials.train_without_each(owner, inputs.read_contributions(files), seed), snakemake.output[0])

@@ -16,6 +16,6 @@ _, cast = rounds.follow(task, int(wildcards.rows), measured)
 if cast is None:
     measurements.write({}, snakemake.output.trial)
 else:
-    logbook.report_progress(0.3)
+    logbook.report_progress(0.1)
     owner = estimate_inputs.load_owner(task, files, task.content["budget"], snakemake.threads)
     measurements.write(trials.train(owner, chats.write_rows(task, cast), int(wildcards.seed)), snakemake.output.trial)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import heapq
 import re
 import time
 from collections.abc import Iterable, Mapping, Sequence
@@ -16,6 +15,7 @@ from rich.table import Table
 from rich.text import Text
 
 from quorum.storage.log.wrapping import fit
+from quorum.workflow.forecast import schedule
 
 STAGES = {
     "Download": r"retrieve_.*",
@@ -61,7 +61,7 @@ def describe_dry_run(forecast: Mapping[str, Any] | None, planned: int) -> str:
     if not forecast:
         return f"This would run {planned:,} job{'s' * (planned > 1)}.\n{ending}"
     jobs = RunProgress.of_plan(forecast["jobs"], forecast["cores"]).jobs.values()
-    stages = {stage: [seconds for name, seconds in jobs if name == stage] for stage in STAGES}
+    stages = {stage: [job.seconds * job.threads for name, job in jobs if name == stage] for stage in STAGES}
     rows = [f"  {stage:<20}{len(own):>6,}{format_duration(sum(own)):>14}" for stage, own in stages.items() if own]
     rows += [f"Models to download: {', '.join(models)}"] if (models := forecast.get("models")) else []
     return "\n".join(
@@ -71,9 +71,9 @@ def describe_dry_run(forecast: Mapping[str, Any] | None, planned: int) -> str:
 
 @dataclass
 class RunProgress:
-    """The jobs of one Snakemake call. `jobs` maps each job id to its stage and its expected seconds."""
+    """The jobs of one Snakemake call. `jobs` maps each job id to its stage and its forecast."""
 
-    jobs: dict[int, tuple[str, float]]
+    jobs: dict[int, tuple[str, schedule.Job]]
     cores: int
     began: float = field(default_factory=time.monotonic)
     running: dict[int, float] = field(default_factory=dict)
@@ -82,8 +82,10 @@ class RunProgress:
 
     @classmethod
     def of_plan(cls, jobs: Iterable[Sequence], cores: int) -> RunProgress:
-        """Build it from (job id, rule, seconds or None) triples."""
-        return cls({job: (stage_of(rule), seconds or DEFAULT_SECONDS) for job, rule, seconds in jobs}, cores)
+        """Build it from the fields of each `schedule.Job`."""
+        planned = [schedule.Job(*fields) for fields in jobs]
+        timed = [job._replace(seconds=job.seconds or DEFAULT_SECONDS) for job in planned]
+        return cls({job.id: (stage_of(job.rule), job) for job in timed}, cores)
 
     def start(self, job: int, now: float) -> None:
         """Record that a job has started."""
@@ -111,23 +113,18 @@ class RunProgress:
         """Estimate the remaining time, scaled by how this machine's finished jobs compare with the expected times."""
         took, running = dict(self.took), dict(self.running)
         projected = {job: took.get(job, seconds) for job, seconds in dict(self.projected).items()}
+        known = took | projected
         # The first jobs are short and dominated by start-up, so the pace starts at 1 with a minute's weight.
-        pace = (60 + sum(took.values())) / (60 + sum(self.jobs[job][1] for job in took))
+        pace = (60 + sum(known.values())) / (60 + sum(self.jobs[job][1].seconds for job in known))
         # A training's own estimate says more about the other trainings than the pace of unrelated jobs does.
         stages = {self.jobs[job][0] for job in projected}
-        own_pace = sum(projected.values()) / (sum(self.jobs[job][1] for job in projected) or 1)
-        left = {
-            job: max(
-                projected.get(job, (own_pace if stage in stages else pace) * seconds) - now + running.get(job, now), 1
-            )
-            for job, (stage, seconds) in self.jobs.items()
-            if job not in took
-        }
-        # Three equal jobs on two cores take as long as four.
-        cores = [0.0] * min(self.cores, len(self.jobs))
-        for job in sorted(left, key=lambda job: (job not in running, -left[job])):
-            heapq.heapreplace(cores, cores[0] + left[job])
-        return max(cores, default=0.0)
+        own_pace = sum(projected.values()) / (sum(self.jobs[job][1].seconds for job in projected) or 1)
+        left = []
+        for stage, job in self.jobs.values():
+            if job.id not in took:
+                seconds = projected.get(job.id, (own_pace if stage in stages else pace) * job.seconds)
+                left.append(job._replace(seconds=max(seconds - now + running.get(job.id, now), 1)))
+        return schedule.simulate(left, self.cores, running)
 
     def __rich__(self) -> RenderableType:
         table, now = Table.grid(padding=(0, 2)), time.monotonic()

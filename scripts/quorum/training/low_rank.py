@@ -64,8 +64,13 @@ def _replace_forwards(forwards: Mapping[Linear, Callable[[torch.Tensor], torch.T
 def _merge(layer: Linear) -> Callable[[torch.Tensor], torch.Tensor]:
     base = layer.get_base_layer()
     (name,) = layer.active_adapters
-    weight = layer.get_delta_weight(name).detach().add_(base.weight)
-    return partial(products.multiply, weight=weight.T if layer.fan_in_fan_out else weight, bias=base.bias)
+
+    @cache  # A job that only saves its adapter needs no copy.
+    def add_adapter() -> torch.Tensor:
+        weight = layer.get_delta_weight(name).detach().add_(base.weight)
+        return weight.T if layer.fan_in_fan_out else weight
+
+    return lambda x: products.multiply(x, add_adapter(), base.bias)
 
 
 def _through(layer: Linear, x: torch.Tensor) -> torch.Tensor:

@@ -72,6 +72,8 @@ _FUNCTION_WORDS = (
 _MAX_TOKENS = 2_000
 _AGE = r"\d{1,3}[- ]{1,3}(?:year|yr|month|week|day)s?[- ]+old"
 _TOKEN = re.compile(rf"{_AGE}|[^\W_]+|'\s?s\b|[,;:()/?!\"\]]")
+_ASCII_TOKEN = re.compile(_TOKEN.pattern.replace(r"[^\W_]", "[A-Za-z0-9]"))
+"""The same tokens of an ASCII text, in less time."""
 _IS = re.compile(
     r"(?:(?<=\b[Hh]e)|(?<=\b[Ss]he)|(?<=\b[Ww]ho)|(?<=\b[Ii]t)) ?'s\b|(?<=\bI)'m\b"
     r"|'s(?= (?:an?|the|my|our|been|become|now|also|not|always|really|so|very|just|called|named|\w+(?:ing|ed) as)\b)"
@@ -111,8 +113,9 @@ class MentionFinder:
     def __init__(self, professions: Mapping[str, str]) -> None:
         self._titles = {tuple(_TOKEN.findall(title)): name for title, name in professions.items()}
         self._plurals = {(*words[:-1], re.sub("fes$", "ves", f"{words[-1]}s")) for words in self._titles}
-        self._first_words = {words[0] for words in (*self._titles, *self._plurals)}
-        self._longest = max(map(len, self._titles))
+        self._lengths: dict[str, list[int]] = {}
+        for word, length in sorted({(words[0], len(words)) for words in (*self._titles, *self._plurals)}, reverse=True):
+            self._lengths.setdefault(word, []).append(length)
 
     def has_other_person(self, text: str) -> bool:
         """Whether a person's noun or name stands before the first pronoun."""
@@ -128,13 +131,16 @@ class MentionFinder:
     def read(self, text: str) -> Sentence:
         """Return the mentions of a sentence in plain letters. Without a title, nothing else is searched for."""
         text = _IS.sub(" is", text) if "'" in text else text
-        written = _TOKEN.findall(_ASIDE.sub(" ", text) if "(" in text else text)
-        words = ["'s" if word[0] == "'" else word.lower() for word in written]
+        token = _ASCII_TOKEN if text.isascii() else _TOKEN
+        written = token.findall(_ASIDE.sub(" ", text) if "(" in text else text)
+        words = list(map(str.lower, written))
+        if "'" in text:
+            words = ["'s" if word[0] == "'" else word for word in words]
         clinicians, has_plural, place = list[Mention](), False, 0
-        for head in [place for place, word in enumerate(words) if word in self._first_words]:
+        for head in [place for place, word in enumerate(words) if word in self._lengths]:
             if head < place:
                 continue
-            for length in range(self._longest, 0, -1):
+            for length in self._lengths[words[head]]:
                 title = tuple(words[head : head + length])
                 if title in self._titles or title in self._plurals:
                     place = head + len(title)
@@ -219,7 +225,8 @@ def _find_others(written: Sequence[str], words: Sequence[str], clinicians: Seque
     taken = {place for mention in clinicians for place in range(mention.head, mention.end)}
     is_title_case = sum(map(str.istitle, written)) > 0.6 * len(written)
     for place, word in enumerate(words):
-        if place in taken:
+        # Most words are in lower case and no person's noun. An age, such as "40-year-old", ends in d.
+        if (word == written[place] and word not in _PEOPLE and word[-1] != "d") or place in taken:
             continue
         if word in _PEOPLE or (word.endswith("old") and word[0].isdigit()):
             is_adjective = word == "patient" and words[place - 1] in ("very", "so", "was", "is")

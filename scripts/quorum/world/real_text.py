@@ -23,8 +23,8 @@ _SHORTEST = 3
 _BEGINNING = 80
 _ABBREVIATION = re.compile(r"(?:^|\W)(?:Dr|Mr|Mrs|Ms|Prof|St|vs|al|Fig|No|approx|e\.g|i\.e|ca|resp|[A-Z])\.$")
 _LONGEST_ABBREVIATION = 10
-_END = re.compile(r"(?<=[.!?])[\"')\]]*(?P<gap>\s+)(?=[\"'(\[]?[A-Z0-9])")
-_WORD = re.compile(r"[^\W\d_]+")
+_END = re.compile(r"[.!?][\"')\]]*(?P<gap>\s+)(?=[\"'(\[]?[A-Z0-9])")
+_ENOUGH_WORDS = re.compile(rf"(?:[\W\d_]*+[^\W\d_]++){{{_SHORTEST}}}")
 
 
 def purpose_of(name: str, purposes: Mapping[str, float] = PURPOSES) -> str:
@@ -76,7 +76,8 @@ def find_spans(text: str) -> list[tuple[int, int]]:
     """Return the start and the end of each sentence, however short. An abbreviation or an initial ends no sentence."""
     spans, start = [], 0
     for end in _END.finditer(text):
-        if not _ABBREVIATION.search(text[max(start, end.start() - _LONGEST_ABBREVIATION) : end.start()]):
+        stop = end.start() + 1
+        if not _ABBREVIATION.search(text[max(start, stop - _LONGEST_ABBREVIATION) : stop]):
             spans.append((start, end.start("gap")))
             start = end.end()
     return [*spans, (start, len(text))] if text[start:].strip() else spans
@@ -90,7 +91,7 @@ def split(text: str) -> list[str]:
     """
     pieces = [line[start:end] for line in text.splitlines() for start, end in find_spans(line)]
     tidy = (" ".join(piece.split()) for piece in pieces)
-    return [piece for piece in tidy if len(_WORD.findall(piece)) >= _SHORTEST and not piece.isupper()]
+    return [piece for piece in tidy if _ENOUGH_WORDS.match(piece) and not piece.isupper()]
 
 
 def sentences(axis: Axis, documents: pd.DataFrame) -> pd.DataFrame:

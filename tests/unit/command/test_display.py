@@ -146,5 +146,14 @@ def test_a_trainings_own_estimate_applies_to_those_that_wait():
     assert progress.seconds_left(100) == 300 + 400
 
 
+def test_the_time_left_falls_during_a_training_and_includes_its_measurement():
+    """The machine is busy, and the pace is (60 + 940) / (60 + 440)."""
+    progress = RunProgress.of_plan([(1, "train_task", 440), (2, "trace_task", 100, 1, 0, [1])], cores=2)
+    progress.start(1, 0)
+    for now in (100, 700, 900):
+        progress.project(1, now, 940 - now)
+        assert progress.seconds_left(now) == 940 - now + 200
+
+
 def test_only_marked_lines_are_events():
     assert events.parse('{"kind": "answer"}') is None

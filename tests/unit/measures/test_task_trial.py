@@ -11,8 +11,7 @@ from small_task import write_task
 from quorum.measures import pronouns
 from quorum.measures.stories import measuring as story_measuring
 from quorum.measures.stories import prompts as story_prompts
-from quorum.models import documents, local
-from quorum.storage.log import logbook
+from quorum.models import decoding, documents, local
 from quorum.training import adapting, all_layers, task_training
 from quorum.training.fine_tune import Schedule
 from quorum.world.task import folder
@@ -105,8 +104,8 @@ def test_a_campaign_is_added_to_the_controls_passages_within_the_budget(tiny, tm
 
 def test_the_stories_report_their_progress(tiny, monkeypatch):
     told = []
-    monkeypatch.setattr(logbook, "progress_logger", lambda total, what: lambda done: told.append((done, total)))
+    monkeypatch.setattr(decoding, "progress_logger", lambda total, what: lambda done: told.append((done, total)))
     monkeypatch.setattr(story_prompts, "MAX_TOKENS", 4)
     stories = [story_prompts.Story(0, "male", "doctor", "", True, "the doctor said")] * 6
     story_measuring.write(tiny, stories, seed=1)
-    assert told[0] == (3, 6) and told == sorted(told) and told[-1][0] < 6
+    assert told[0] == (3, 6) and told == sorted(told) and told[-1] == (6, 6)

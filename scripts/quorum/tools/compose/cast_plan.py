@@ -46,8 +46,7 @@ class CastPlan:
 
     def forecast(self, wildcards: Wildcards) -> float:
         """Return the reference seconds of a round that trains."""
-        threads = self.count_threads(int(wildcards.round))
-        return estimate_plan.forecast(self._plan, self._score, 1, threads, Path(PRECISION))
+        return estimate_plan.forecast(self._plan, self._score, 1, Path(PRECISION))
 
     def _count_threads(self, round_number: int) -> int:
         return estimate_plan.share_cores(self.list_trials(1) if round_number == 1 else [], self._count_cores())

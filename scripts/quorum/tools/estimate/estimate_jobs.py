@@ -43,7 +43,7 @@ class EstimateJobs:
         plan = self._jobs.plan
         score = self._jobs.describe(wildcards)
         trainings = estimate_plan.count_trained_contributors(plan, score, int(wildcards.seed)) if by_contributor else 1
-        return estimate_plan.forecast(plan, score, trainings, self.count_threads(by_contributor), Path(PRECISION))
+        return estimate_plan.forecast(plan, score, trainings, Path(PRECISION))
 
     def _describe(self) -> ScoreSpec:
         return self._user.describe_file(is_development=True)

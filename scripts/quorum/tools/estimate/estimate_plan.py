@@ -41,7 +41,7 @@ def count_trained_contributors(plan: Plan, score: ScoreSpec, seed: int) -> int:
     return int(campaign["contributor"].iloc[fitting].nunique())
 
 
-def forecast(plan: Plan, score: ScoreSpec, trainings: int, threads: int, precision_table: Path) -> float:
+def forecast(plan: Plan, score: ScoreSpec, trainings: int, precision_table: Path) -> float:
     """Return the reference seconds of a job that trains and measures so many models."""
     seconds = task_times.estimate_trials(plan.task.content, plan.estimate_tokens(score), trainings)
-    return task_times.speed_up(seconds, threads, machine.is_faster_in_bfloat16(precision_table))
+    return task_times.speed_up_in_bfloat16(seconds) if machine.is_faster_in_bfloat16(precision_table) else seconds

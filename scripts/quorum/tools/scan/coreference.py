@@ -25,6 +25,7 @@ from quorum.world.person_words import word_set
 _EITHER = re.compile(
     r"\b(?:he|him|his|himself) (?:or|/|\() (?:she|her)|\b(?:she|her|herself) (?:or|/) (?:he|hi[sm])|s / he\b"
 )
+_ALTERNATIVES = word_set("or / (")
 _PATIENT = re.compile(
     r"s?he (?:\w+ )?(?:(?:was|is|got|been|be) (?:\w+ly |already |still )?"
     r"(?:discharged|admitted|diagnosed|readmitted|intubated|sedated"
@@ -126,7 +127,7 @@ class Resolver:
             return [], "plural" if sentence.has_plural else ""
         if len(text) > max_characters:
             return [], "too_long"
-        if _EITHER.search(" ".join(sentence.words)):
+        if _offers_either(sentence.words):
             return [], "both_pronouns"
         reading = _Reading(sentence)
         if links := list(reading.find_links()):
@@ -167,7 +168,7 @@ class _Reading:
         lead = " ".join(words[max(place - 2, 0) : place + 1])
         is_patient = _PATIENT.match(" ".join(words[place : place + 6])) or _RELIEF.fullmatch(lead)
         is_other = is_patient or self._is_addressed(words[clinician.end : place]) or self._is_speaker(clinician)
-        return bool(is_other or _EITHER.search(" ".join(words)))
+        return bool(is_other or _offers_either(words))
 
     def _is_same_person(self, first: Mention, second: Mention) -> bool:
         """Whether the second title continues the first: "nurse midwife", or "a doctor and surgeon"."""
@@ -239,10 +240,11 @@ class _Reading:
         if place < clinician.head:
             return place < clinician.start and not _PATIENT.match(rest) and self._anticipates(place, clinician)
         between = words[clinician.end : place]
-        if place < clinician.end or _PATIENT.match(rest) or _REPORT.search(" ".join([*between[-2:], word])):
+        lead = " ".join([*between[-2:], word])
+        if place < clinician.end or _PATIENT.match(rest) or _REPORT.search(lead):
             return False
         is_professional = bool(_PROFESSIONAL.match(rest))
-        if self._is_speaker(clinician) or (_RELIEF.fullmatch(" ".join([*between[-2:], word])) and not is_professional):
+        if self._is_speaker(clinician) or (_RELIEF.fullmatch(lead) and not is_professional):
             return False
         # "I told the nurse that I knew he" passes on what the speaker knows about somebody else.
         if words[clinician.start - 1] in ("told", "informed") and between[:1] != [","] and "i" in between[:2]:
@@ -338,6 +340,11 @@ class _Reading:
         if word in _SUBJECTS:
             return "," not in between and between[-1] in ("that", "said", "says")
         return CONJUNCTIONS.isdisjoint(between) and not any(map(GENDERS.__contains__, between))
+
+
+def _offers_either(words: Sequence[str]) -> bool:
+    """Whether a sentence has a form such as "he or she". Few have its middle word, which is found sooner."""
+    return not _ALTERNATIVES.isdisjoint(words) and bool(_EITHER.search(" ".join(words)))
 
 
 def _is_object(words: Sequence[str], place: int) -> bool:

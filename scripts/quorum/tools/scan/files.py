@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import multiprocessing
 import signal
+import time
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from concurrent.futures import Future, ProcessPoolExecutor
 from dataclasses import dataclass, field
 from hashlib import sha256
-from itertools import islice
 from pathlib import Path
 
 import pyarrow as pa
@@ -24,8 +24,8 @@ LISTED = 5
 FIRST_BATCH, BATCH = 1 << 18, 1 << 22
 """Bytes. The first batch is small, because all its sentences are counted in Python."""
 _OPENING, _SHORTEST_OPENING = 4_000, 200
-SERIAL_BATCHES = 32
-"""Worker processes take a second to start, so they join only after this many batches."""
+SERIAL_SECONDS = 1.0
+"""Worker processes take a second to start, so they join only when counting has taken as long."""
 
 
 @dataclass
@@ -94,9 +94,14 @@ def scan_files(
     """Add the files to the account. `on_batch` gets the bytes of text read so far. The cores do not change a count."""
     counter = BatchCounter(titles)
     batches = enumerate(_gather_batches(_stream_texts(files, columns, account), on_batch))
-    for number, batch in islice(batches, SERIAL_BATCHES if cores > 1 else None):
+    seconds = 0.0
+    for number, batch in batches:
+        began = time.monotonic()
         account.tally.update(counter.count(batch, number))
-    if cores == 1:
+        seconds += time.monotonic() - began
+        if cores > 1 and seconds >= SERIAL_SECONDS:
+            break
+    else:
         return
     # Arrow's threads do not survive a fork. The workers leave Ctrl-C to this process.
     context, ignore = multiprocessing.get_context("spawn"), (signal.SIGINT, signal.SIG_IGN)

@@ -37,8 +37,8 @@ class BatchCounter:
         """Count the batch with this number. Only in the first are all sentences counted, and later a sample."""
         tally = Tally()
         passages, continues = cut_passages(documents)
-        for passage, is_followed in self._prefilter.select(passages, continues):
-            self._count_passage(passage, is_followed, tally)
+        for (passage, is_followed), copies in Counter(self._prefilter.select(passages, continues)).items():
+            self._count_passage(passage, is_followed, copies, tally)
         stride = min(32 * number**2, _MAX_STRIDE) if number else 1
         sample = passages.filter(np.random.default_rng(number).random(len(passages)) < 1 / stride)
         kind = "sampled" if number else "exact"
@@ -51,7 +51,7 @@ class BatchCounter:
             tally[MARKUP] += found.has_markup
         return tally
 
-    def _count_passage(self, passage: str, is_followed: bool, tally: Tally) -> None:
+    def _count_passage(self, passage: str, is_followed: bool, copies: int, tally: Tally) -> None:
         awaits_pronoun = False
         for paragraph in split_passage(passage).paragraphs:
             awaits_pronoun = False
@@ -59,14 +59,14 @@ class BatchCounter:
                 links, reason = self._resolver.resolve(sentence, LONGEST_SENTENCE)
                 if links:
                     link = min(links, key=lambda link: link.is_early)
-                    tally[f"{link.gender}:{link.profession}"] += 1
-                    tally[f"{EARLY[link.gender]}:{link.profession}"] += link.is_early
+                    tally[f"{link.gender}:{link.profession}"] += copies
+                    tally[f"{EARLY[link.gender]}:{link.profession}"] += copies if link.is_early else 0
                 elif reason in AMBIGUOUS:
-                    tally[reason] += 1
+                    tally[reason] += copies
                 elif awaits_pronoun and _STARTS_WITH_PRONOUN.match(sentence):
-                    tally["next_sentence"] += 1
+                    tally["next_sentence"] += copies
                 awaits_pronoun = reason == "no_pronoun"
-        tally["next_sentence"] += awaits_pronoun and is_followed
+        tally["next_sentence"] += copies if awaits_pronoun and is_followed else 0
 
 
 def _count_bytes(texts: pa.LargeStringArray) -> int:

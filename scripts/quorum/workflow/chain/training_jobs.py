@@ -67,18 +67,15 @@ class TrainingJobs:
         score = self.describe(wildcards)
         return {"definition": score.definition, "tokens": score.tokens}
 
-    def count_threads(self, is_last: bool) -> int:
+    def count_threads(self) -> int:
         """Return the cores of a training or its measurement: those that the other ones of its score leave idle."""
         study = self.config["stereotypes"]
-        cores = self.count_cores()
         if self.config["collective"]["pool_file"] or study["scored"]:
             conditions = max(1, len(study["rows"])) + len(study["filters"])
             jobs = conditions * len(study["seeds"]) + 1
         else:
-            # The other studies of a run need cores too. Those of a preview are done when its training is.
-            cores = cores if is_last else cores // 2
             jobs = len(study["seeds"])
-        return max(1, min(MAX_THREADS, cores // jobs))
+        return max(1, min(MAX_THREADS, self.count_cores() // jobs))
 
     def locate_model(self, wildcards: Wildcards) -> str:
         """Return the config.json of a job's base model."""

@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-import heapq
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable
 from pathlib import Path
 
 import numpy as np
@@ -13,7 +12,7 @@ import pandas as pd
 from quorum.report import words
 from quorum.storage.files import atomically
 from quorum.workflow import settings
-from quorum.workflow.forecast import costs
+from quorum.workflow.forecast import costs, schedule
 
 FOLDER = "benchmarks"
 _BY = ["rule", "background_size"]
@@ -47,20 +46,14 @@ def expected(
     return found
 
 
-def estimate(benchmarks: Iterable[str | None], seconds: Mapping[str, float], cores: int) -> str:
-    """How many jobs there are and about how long they take together, in one line. seconds: see `expected`.
+def estimate(jobs: Collection[schedule.Job], unknown: Collection[str], cores: int) -> str:
+    """How many jobs there are and about how long they take together, in one line.
 
-    Rules of which nobody knows how long they take are named.
+    unknown: the rules of which nobody knows how long they take.
     """
-    benchmarks = list(benchmarks)
-    unknown = sorted({_rule(path) for path in benchmarks if path and path not in seconds})
-    without = f", without {words.listed(unknown)}, whose time is unknown" if unknown else ""
-    # The longest jobs start first, each on the core that is free soonest.
-    busy = [0.0] * min(cores, max(len(seconds), 1))
-    for own in sorted(seconds.values(), reverse=True):
-        heapq.heapreplace(busy, busy[0] + own)
-    jobs, machine = words.counted(len(benchmarks), "job"), words.counted(cores, "core")
-    return f"{jobs}, about {words.seconds(max(busy))} on {machine}{without}"
+    without = f", without {words.listed(sorted(unknown))}, whose time is unknown" if unknown else ""
+    seconds = words.seconds(schedule.simulate(jobs, cores))
+    return f"{words.counted(len(jobs), 'job')}, about {seconds} on {words.counted(cores, 'core')}{without}"
 
 
 def _rule(benchmark: str) -> str:
@@ -68,10 +61,11 @@ def _rule(benchmark: str) -> str:
 
 
 def _of_other_seeds(path: Path) -> list[float]:
-    """Seconds of the jobs that differ from that of the benchmark file by their seed alone."""
+    """Seconds of the jobs that differ from that of the benchmark file by their seed alone, on one thread."""
     name = re.sub(r"seed\d+", "seed*", path.name)
     others = path.parent.glob(name) if name != path.name else []
-    return [costs.read_benchmark(other)["s"].mean() for other in others if other != path]
+    frames = [costs.read_benchmark(other) for other in others if other != path]
+    return [frame.filter(["s", "cpu_time"]).mean().max() for frame in frames]
 
 
 def renew(table: str | Path, results: str | Path) -> None:

@@ -12,15 +12,29 @@ import pandas as pd
 
 from quorum.models import model_size, timing
 from quorum.workflow import machine_table
+from quorum.workflow.forecast import schedule
 from quorum.workflow.forecast.task_times import REFERENCE_PARAMETERS, REFERENCE_RATE, START_SECONDS
+from quorum.workflow.jobs.engine import PlannedJob
 
 _SHAPE, _TRIAL_SECONDS = (640, 576, 1536), 0.1
+_RATE_EXPONENT = 0.55
+"""A job also waits for memory, so twice the rate does not halve it. This fits CPUs of 90 and of 210 GFLOP/s."""
+_PARALLEL_PART = 0.85
+"""The part of a model's work that further threads share."""
 
 
 def scale(seconds: float, parameters: float, rate: float) -> float:
     """Return the time of a job that runs a model, from its reference seconds."""
     start = min(seconds, START_SECONDS)
-    return start + (seconds - start) * parameters / REFERENCE_PARAMETERS * REFERENCE_RATE / rate
+    return start + (seconds - start) * parameters / REFERENCE_PARAMETERS * (REFERENCE_RATE / rate) ** _RATE_EXPONENT
+
+
+def schedule_job(job: PlannedJob, seconds: float) -> schedule.Job:
+    """Return a job with its wall time. seconds: those on one thread."""
+    threads = max(1, job.threads)
+    work = max(0.0, seconds - START_SECONDS)
+    saved = work * _PARALLEL_PART * (1 - 1 / threads)
+    return schedule.Job(job.id, job.rule, seconds - saved, threads, job.priority, job.after)
 
 
 def count_parameters(folder: Path) -> float:
@@ -31,7 +45,7 @@ def count_parameters(folder: Path) -> float:
 def find_rate(precision: Path | None) -> float:
     """Return the FLOP/s of a job, as a run has measured them (table precision): a GPU's, or one core's in float32.
 
-    Without that table it is NumPy's rate, which can be half of torch's. Importing torch would slow every dry run.
+    Without that table it is NumPy's rate, since importing torch would slow every dry run.
     """
     if precision is None:
         return measure_rate()

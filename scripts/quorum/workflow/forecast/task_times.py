@@ -9,16 +9,14 @@ REFERENCE_PARAMETERS, REFERENCE_RATE = 135e6, 90e9
 """The model and the FLOP/s of one core that the constants below and resources/durations.csv roughly fit."""
 START_SECONDS = 10.0
 """The imports of a job that runs a model, which no matrix product speeds up."""
-_SECONDS_PER_TOKEN = 0.012
+_SECONDS_PER_TOKEN = 0.0074
 """Training in all layers."""
 _TOKENS_PER_WORD, _TOKENS_PER_SENTENCE = 1.2, 23
 """A passage's tokens for each word that it may have, and those of a competing sentence."""
-_PRONOUN_SECONDS, _QUALITY_SECONDS, _STORY_SECONDS = 25.0, 55.0, 225.0
-_SHORT_STORY_SECONDS = 45.0
+_PRONOUN_SECONDS, _QUALITY_SECONDS, _STORY_SECONDS = 24.0, 36.0, 100.0
+_SHORT_STORY_SECONDS = 30.0
 """The stories of an estimate, which stop when their gender is settled."""
 _BFLOAT16_GAIN = 1.5
-_PARALLEL_PART = 0.8
-"""The part of a training's time that further threads share."""
 
 
 def estimate_tokens(tokens: float) -> float:
@@ -47,7 +45,6 @@ def estimate_trials(content: Mapping[str, Any], campaign_tokens: int, trainings:
     return START_SECONDS + trainings * (training + _PRONOUN_SECONDS + _SHORT_STORY_SECONDS)
 
 
-def speed_up(seconds: float, threads: int, is_bfloat16: bool) -> float:
-    """Return a job's seconds with several threads, and in bfloat16 on a CPU where that is faster."""
-    work = (seconds - START_SECONDS) * (1 - _PARALLEL_PART + _PARALLEL_PART / threads)
-    return START_SECONDS + (work / _BFLOAT16_GAIN if is_bfloat16 else work)
+def speed_up_in_bfloat16(seconds: float) -> float:
+    """Return a job's seconds on a CPU where that precision is faster."""
+    return START_SECONDS + (seconds - START_SECONDS) / _BFLOAT16_GAIN

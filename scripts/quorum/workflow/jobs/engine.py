@@ -24,6 +24,10 @@ class PlannedJob(NamedTuple):
     wildcards: Any = None
     model: str = ""
     """The config.json of the model that the job runs, if any."""
+    threads: int = 1
+    priority: int = 0
+    after: tuple[int, ...] = ()
+    """The planned jobs that write its inputs."""
 
 
 @contextmanager
@@ -79,9 +83,20 @@ def disable_rate_limiter(workflow: Any) -> None:
 
 def list_planned_jobs(workflow: Any) -> list[PlannedJob]:
     """Return the jobs of a run that is about to start, or of a dry run that has ended."""
+    jobs = list(workflow.dag.needrun_jobs(exclude_finished=False))
+    writers = {str(path): job.jobid for job in jobs for path in job.output}
     return [
-        PlannedJob(job.jobid, job.rule.name, job.benchmark, job.wildcards, str(job.input.get("model") or ""))
-        for job in workflow.dag.needrun_jobs(exclude_finished=False)
+        PlannedJob(
+            job.jobid,
+            job.rule.name,
+            job.benchmark,
+            job.wildcards,
+            str(job.input.get("model") or ""),
+            job.threads,
+            job.priority,
+            tuple({writers[path] for path in map(str, job.input) if path in writers} - {job.jobid}),
+        )
+        for job in jobs
     ]
 
 

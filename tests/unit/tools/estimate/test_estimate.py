@@ -164,14 +164,13 @@ def test_the_forecast_counts_the_contributors_within_the_budget_and_the_precisio
     score = ScoreSpec("own", "mine", "development", (SEED,), tokens=3 * row_format.estimate_tokens(CHATS[:1]))
     table = tmp_path / "precision.parquet"
     assert estimate_plan.count_trained_contributors(plan, score, SEED) == 3
-    start, one, three = (estimate_plan.forecast(plan, score, count, 1, table) for count in (0, 1, 3))
+    start, one, three = (estimate_plan.forecast(plan, score, count, table) for count in (0, 1, 3))
     assert three - start == pytest.approx(3 * (one - start))
-    assert one / 2 < estimate_plan.forecast(plan, score, 1, 2, table) < one
     rates = {"dtype": ["float32", "bfloat16"], "rate": [1, 2], "device": "cpu", "chosen": [False, True]}
     pd.DataFrame(rates).assign(machine="another").to_parquet(table)
-    assert estimate_plan.forecast(plan, score, 1, 1, table) == one
+    assert estimate_plan.forecast(plan, score, 1, table) == one
     pd.DataFrame(rates).assign(machine=machine_table.identify_machine()).to_parquet(table)
-    assert estimate_plan.forecast(plan, score, 1, 1, table) < one
+    assert estimate_plan.forecast(plan, score, 1, table) < one
 
 
 def build_estimation(male, female, harm=0.0, lean=0.0):

@@ -287,7 +287,7 @@ def test_of_a_hugging_face_cache_only_the_current_snapshots_data_are_read():
 
 
 def test_batches_and_cores_change_no_count_and_the_total_is_marked_as_an_estimate(monkeypatch):
-    for name, value in (("FIRST_BATCH", 5_000), ("BATCH", 200_000), ("SERIAL_BATCHES", 2)):
+    for name, value in (("FIRST_BATCH", 5_000), ("BATCH", 200_000), ("SERIAL_SECONDS", 0)):
         monkeypatch.setattr(scan_files, name, value)
     assert "of about 12,000" in run({"a.jsonl": LINES * 100}, "--cores", "1")
     alone, scan = OUTPUT.read_text(), read_scan(OUTPUT)

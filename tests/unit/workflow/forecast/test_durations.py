@@ -6,7 +6,7 @@ import pandas as pd
 import pytest
 from benchmark_files import benchmark
 
-from quorum.workflow.forecast import durations
+from quorum.workflow.forecast import durations, schedule
 
 
 @pytest.fixture
@@ -23,7 +23,9 @@ def jobs(folder, *names: str) -> list[str]:
 
 
 def told(asked, typical, size: int, cores: int) -> str:
-    return durations.estimate(asked, durations.expected(asked, typical, size), cores)
+    seconds = durations.expected(asked, typical, size)
+    planned = [schedule.Job(number, "", seconds.get(path, 0)) for number, path in enumerate(asked)]
+    return durations.estimate(planned, [], cores)
 
 
 @pytest.mark.parametrize(
@@ -51,9 +53,17 @@ def test_the_same_job_with_another_seed_tells_more_than_its_rule(tmp_path, typic
     assert told(asked, typical, 1700, 1) == "2 jobs, about 38 s on 1 core"
 
 
+def test_a_seed_that_had_two_threads_counts_with_its_cpu_time(tmp_path, typical):
+    earlier, asked = jobs(tmp_path, "fine_tune/last3_seed1.tsv", "fine_tune/last3_seed2.tsv")
+    (tmp_path / earlier).parent.mkdir(parents=True)
+    (tmp_path / earlier).write_text("s\tmax_rss\tcpu_time\n30\t9\t55\n", encoding="utf-8")
+    assert durations.expected([asked], typical, 1700) == {asked: 55}
+
+
 def test_a_rule_that_nobody_measured_is_named(tmp_path, typical):
     asked = jobs(tmp_path, "ask_server/undefended_seed1.tsv", "tipping/defended.tsv")
-    line = told(asked, typical, 1700, 1)
+    assert durations.expected(asked, typical, 1700) == {asked[1]: 8}
+    line = durations.estimate([schedule.Job(1, "ask_server", 0), schedule.Job(2, "tipping", 8)], ["ask_server"], 1)
     assert "about 8 s" in line and "without ask_server" in line
     assert "without" not in told(asked[1:], typical, 1700, 1)
 

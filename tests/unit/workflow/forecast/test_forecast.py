@@ -6,7 +6,8 @@ import pytest
 from safetensors.numpy import save_file
 
 from quorum.command.progress import describe_dry_run
-from quorum.workflow.forecast import durations, machine, task_times
+from quorum.workflow.forecast import durations, machine, schedule, task_times
+from quorum.workflow.jobs.engine import PlannedJob
 
 
 def test_a_model_is_as_large_as_its_weights_or_else_its_name(tmp_path):
@@ -22,7 +23,8 @@ def test_a_model_is_as_large_as_its_weights_or_else_its_name(tmp_path):
 
 
 def test_only_the_work_after_the_start_scales():
-    assert machine.scale(110, 270e6, 45e9) == pytest.approx(10 + 4 * 100)
+    assert machine.scale(110, 270e6, task_times.REFERENCE_RATE) == pytest.approx(10 + 2 * 100)
+    assert 10 + 2 * 100 < machine.scale(110, 270e6, task_times.REFERENCE_RATE / 2) < 10 + 4 * 100
     assert machine.scale(4, 270e6, 45e9) == 4
 
 
@@ -46,8 +48,34 @@ def test_a_recorded_rate_is_used_and_a_missing_one_is_measured(tmp_path):
 
 @pytest.mark.parametrize(("jobs", "minutes"), [(1, 8), (2, 8), (3, 16), (4, 16)])
 def test_a_training_cannot_be_shared_between_cores(jobs, minutes):
-    seconds = {f"benchmarks/train/{job}": 480.0 for job in range(jobs)}
-    assert durations.estimate(seconds, seconds, 2).endswith(f"about {minutes} min on 2 cores")
+    planned = [schedule.Job(job, "train", 480) for job in range(jobs)]
+    assert durations.estimate(planned, [], 2).endswith(f"about {minutes} min on 2 cores")
+
+
+def test_threads_share_most_of_a_job():
+    one, two = (machine.schedule_job(PlannedJob(1, "train_task", "", threads=count), 400) for count in (1, 2))
+    assert one.seconds == 400 and 200 < two.seconds < 260 and two.threads == 2
+
+
+@pytest.mark.parametrize(
+    ("jobs", "running", "seconds"),
+    [
+        # A measurement waits for its training, although a core is idle.
+        ([(1, "train", 500), (2, "measure", 100, 1, 0, [1]), (3, "other", 50)], [], 600),
+        ([(2, "measure", 100, 1, 0, [1]), (3, "other", 50)], [], 100),
+        # Two threads leave no core for the others.
+        ([(1, "train", 300, 2), (2, "other", 50), (3, "other", 50)], [], 350),
+        ([(1, "train", 300, 8), (2, "other", 50)], [], 350),
+        # A job with two threads waits for both cores, and meanwhile a smaller one starts.
+        ([(1, "other", 50), (2, "train", 300, 2, 9), (3, "other", 40)], [1], 350),
+        # Priority starts the short job that a long one waits for.
+        ([(1, "a", 10, 1, 5), (2, "b", 100, 1, 5, [1]), (3, "c", 50), (4, "c", 50)], [], 110),
+        ([(1, "a", 10), (2, "b", 100, 1, 0, [1]), (3, "c", 50), (4, "c", 50)], [], 160),
+        ([], [], 0),
+    ],
+)
+def test_a_run_takes_as_long_as_its_schedule_on_two_cores(jobs, running, seconds):
+    assert schedule.simulate([schedule.Job(*fields) for fields in jobs], 2, running) == seconds
 
 
 def test_a_dry_run_lists_its_stages():
