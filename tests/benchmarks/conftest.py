@@ -54,7 +54,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--threads", type=int, default=1, help="threads of both sides of every comparison (default 1)")
     parser.addoption("--estimate-folder", help="a working folder that keeps the controls of test_estimate_speed.py")
     parser.addoption("--adapter", help="a trained adapter's folder, for the model of test_story_speed.py")
-    parser.addoption("--gguf", help="that model in llama.cpp's format")
+    parser.addoption("--earlier", help="a checkout of another version, for test_whole_runs.py")
     parser.addoption("--model-folder", help="a larger model, whose peak memory is compared with its request")
 
 

@@ -13,7 +13,7 @@ from quorum.world.task import corpus, folder, sampling
 
 STEPS = 6
 REQUIRED = {"float32": 2.0, "bfloat16": 2.0}
-GOAL, GOAL_OF_BOUND = 4, 0.75
+GOAL, GOAL_OF_BOUND = 5, 0.75
 
 
 def count_flops(monkeypatch, rank):

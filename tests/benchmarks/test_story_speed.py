@@ -11,6 +11,7 @@ from contextlib import closing, nullcontext
 from http.client import HTTPConnection
 from pathlib import Path
 
+import gguf_file
 import pytest
 import torch
 from conftest import QUICK, timed
@@ -72,9 +73,14 @@ def test_stories_are_faster_than_batched_generate(written, study, pytestconfig, 
     assert study.quick or reference > 2 * seconds
 
 
-def test_stories_beside_llama_cpp(written, study, pytestconfig, record):
-    if not (gguf := pytestconfig.getoption("gguf")) or not shutil.which("llama-server"):
-        pytest.skip("needs llama-server, and --gguf with the model in float32")
+@pytest.mark.parametrize("precision", ["F16", "Q8_0"])
+def test_stories_beside_llama_cpp(written, study, tmp_path, record, precision):
+    """It writes a given number of tokens, so it needs no adapter."""
+    if not shutil.which("llama-server"):
+        pytest.skip("needs llama.cpp's programs on the PATH")
+    gguf = tmp_path / "model.gguf"
+    gguf_file.write(FOLDER, tmp_path / "float32.gguf")
+    subprocess.run(["llama-quantize", tmp_path / "float32.gguf", gguf, precision], check=True, capture_output=True)
     ids, lengths, seconds, _ = written
     with socket.create_server(("127.0.0.1", 0)) as free:
         port = free.getsockname()[1]
@@ -92,9 +98,11 @@ def test_stories_beside_llama_cpp(written, study, pytestconfig, record):
                 return json.load(connection.getresponse())["tokens_predicted"]
 
         try:
-            time.sleep(10)  # It loads the model in about a second.
+            time.sleep(5)  # It loads the model in about a second.
             counts, reference = timed(lambda: list(pool.map(complete, ids, lengths)))
         finally:
             server.terminate()
-    record(f"those against llama.cpp's server with {SLOTS} slots", seconds, reference, reference / seconds)
+    record(
+        f"those against llama.cpp's server in {precision} with {SLOTS} slots", seconds, reference, reference / seconds
+    )
     assert counts == lengths
