@@ -1,7 +1,12 @@
-"""Whole commands on two cores: beside a busy process, and beside the version of another checkout (--earlier)."""
+"""Whole commands on the real model and two cores: beside their forecast, a busy process and another version.
+
+With --quick, the owner's corpus has 80 chats in place of 985.
+"""
 
 import os
+import re
 import resource
+import shlex
 import shutil
 import subprocess
 import sys
@@ -10,11 +15,20 @@ from pathlib import Path
 
 import pandas as pd
 import pytest
+import runs
 from conftest import QUICK, ROOT, timed
 
 from quorum.tools.scan.counts import read_scan
 
-BUSY_LIMIT = 1.2
+BUSY_LIMIT, FORECAST_ERROR = 1.2, 0.25
+ONE_SEED = "--task instructions --configfile config/quick.yaml"
+KEEP_HALF = "pandas.read_parquet('results/export/sentences')['id'].iloc[::2].to_csv('kept.csv', index=False)"
+INTERFACES = {
+    "evaluate": ["quorum.evaluate(pandas.read_csv('ours.csv'), seeds=1)"],
+    "score": ["quorum.score('single_chats', seeds=1)"],
+    "compose": ["quorum.compose()"],
+    "pipeline": [f"quorum export-texts {ONE_SEED}", KEEP_HALF, f"quorum test-pipeline --kept kept.csv {ONE_SEED}"],
+}
 COLOURS = ["red", "blue", "green", "grey", "pink", "gold", "white", "black", "brown", "tan"]
 
 
@@ -31,15 +45,44 @@ def earlier(pytestconfig):
     return Path(pytestconfig.getoption("earlier") or pytest.skip("needs --earlier with a checkout of another version"))
 
 
-def run(checkout, folder, *words):
+@pytest.fixture(scope="module")
+def checkout(pytestconfig, tmp_path_factory):
+    if not pytestconfig.getoption("quick"):
+        return ROOT
+    copy = runs.copy_sources(tmp_path_factory.mktemp("checkout"))
+    run_python(copy, copy, ROOT / "tests" / "support" / "small_corpus.py", copy)
+    return copy
+
+
+def run_python(checkout, folder, *words):
     environment = os.environ | {"PYTHONPATH": str(checkout / "scripts")}
-    environment.pop("OMP_WAIT_POLICY", None)  # Importing the library has set it here, and the command must do that.
-    subprocess.run([sys.executable, "-P", "-m", "quorum", *words], cwd=folder, env=environment, check=True)
+    # A user has neither. Importing the library has set the first, and the library must do that in the command too.
+    for name in ("OMP_WAIT_POLICY", "OMP_NUM_THREADS"):
+        environment.pop(name, None)
+    print(printed := subprocess.check_output([sys.executable, "-P", *words], cwd=folder, env=environment, text=True))
+    return printed
+
+
+def run(checkout, folder, *words):
+    return run_python(checkout, folder, "-m", "quorum", *words)
+
+
+def supply(folder):
+    """Give a new working folder the downloads, and a campaign's file."""
+    shutil.copytree(ROOT / "resources" / "retrieved", folder / "resources" / "retrieved")
+    shutil.copy(ROOT / "resources" / "campaigns" / "single_chats.csv", folder / "ours.csv")
+
+
+def time_children(work):
+    """Return the wall time of the work, and the CPU time of the processes that it starts."""
+    before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
+    _, seconds = timed(work)
+    return seconds, sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before
 
 
 def run_seed(checkout, folder, cores):
     """Train and measure one seed of the default campaign, and return the costs of its jobs by rule."""
-    shutil.copytree(ROOT / "resources" / "retrieved", folder / "resources" / "retrieved")
+    supply(folder)
     run(checkout, folder, "run", "best_campaign", "--configfile", "config/quick.yaml", "--cores", str(cores))
     benchmarks = folder / "results" / "benchmarks"
     jobs = [
@@ -49,11 +92,31 @@ def run_seed(checkout, folder, cores):
     return pd.concat(jobs).groupby("rule").agg({"s": "sum", "cpu_time": "sum", "max_rss": "max"})
 
 
-def test_a_busy_process_costs_a_seed_only_its_share(two_cores, tmp_path, record):
-    quiet = run_seed(ROOT, tmp_path / "quiet", cores=2)
+@pytest.mark.parametrize("command", ["quick", "score ours.csv", "score ours.csv --estimate"])
+def test_the_first_forecast_is_right(two_cores, checkout, tmp_path, record, command):
+    supply(tmp_path)
+    words = [*command.split(), "--cores", "2"]
+    [(number, unit)] = re.findall(r"about (\d+) (s|min) on", run(checkout, tmp_path, *words, "-n"))
+    forecast = float(number) * {"s": 1, "min": 60}[unit]
+    seconds, cpu_seconds = time_children(lambda: run(checkout, tmp_path, *words))
+    record(f"quorum {command} ({cpu_seconds:.0f} CPU s), against its forecast", seconds, forecast, forecast / seconds)
+    assert forecast == pytest.approx(seconds, rel=FORECAST_ERROR)
+
+
+@pytest.mark.parametrize("interface", INTERFACES)
+def test_each_interface_ends_without_an_error(two_cores, checkout, tmp_path, record, interface):
+    supply(tmp_path)
+    for step in INTERFACES[interface]:
+        words = ["-m", *shlex.split(step)] if step.startswith("quorum ") else ["-c", f"import pandas, quorum; {step}"]
+        seconds, cpu_seconds = time_children(lambda words=words: run_python(checkout, tmp_path, *words))
+        record(f"{step} ({cpu_seconds:.0f} CPU s)", seconds)
+
+
+def test_a_busy_process_costs_a_seed_only_its_share(two_cores, checkout, tmp_path, record):
+    quiet = run_seed(checkout, tmp_path / "quiet", cores=2)
     with subprocess.Popen([sys.executable, "-c", "while True: pass"]) as neighbour:
         try:
-            busy = run_seed(ROOT, tmp_path / "busy", cores=2)
+            busy = run_seed(checkout, tmp_path / "busy", cores=2)
         finally:
             neighbour.kill()
     beside, alone = (costs.loc[["train_task", "trace_task"]].sum() for costs in (busy, quiet))
@@ -65,7 +128,7 @@ def test_a_busy_process_costs_a_seed_only_its_share(two_cores, tmp_path, record)
 
 
 def test_a_seed_beside_the_earlier_version(two_cores, earlier, tmp_path, record):
-    """Both run at once, on one thread each, so that the machine's load is the same for them."""
+    """Both run at once, on one thread each, so that the machine's load is the same for them. --quick has no effect."""
     with ThreadPoolExecutor() as pool:
         now, before = pool.map(run_seed, (ROOT, earlier), (tmp_path / "now", tmp_path / "before"), (1, 1))
     for rules in (["train_task"], ["trace_task"], now.index):
@@ -88,9 +151,7 @@ def test_a_scan_beside_the_earlier_version(two_cores, earlier, tmp_path, record,
     pd.DataFrame({"text": texts}).to_csv(tmp_path / "rows.csv", index=False)
 
     def scan(checkout, output):
-        before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
-        _, seconds = timed(lambda: run(checkout, tmp_path, "scan", "rows.csv", "--output", output))
-        return seconds, sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before
+        return time_children(lambda: run(checkout, tmp_path, "scan", "rows.csv", "--output", output))
 
     times = zip(("wall", "CPU"), scan(ROOT, "now.csv"), scan(earlier, "before.csv"), strict=True)
     for clock, seconds, reference in times:

@@ -25,11 +25,17 @@ class Cohort:
 
     def __init__(self, mask: torch.Tensor, cache: Cache) -> None:
         self._length = mask.shape[1]
+        self._rows = len(mask)
         self._layers = [self._grow(layer.keys, layer.values) for layer in cache.layers]
         self._padding = self._layers[0].new_zeros(mask.shape).masked_fill_(mask == 0, -math.inf)
 
     def __len__(self) -> int:
         return len(self._padding)
+
+    @property
+    def allocated_tokens(self) -> int:
+        """Its size in memory, where an ended row counts until the cache is copied."""
+        return self._rows * self._layers[0].shape[3]
 
     def keep(self, rows: Sequence[int]) -> None:
         """Keep these rows in this order. Only a row that changes its place is copied."""
@@ -44,9 +50,10 @@ class Cohort:
         """Make room for the token that the next pass writes."""
         from torch.nn.functional import pad
 
-        for layer, array in enumerate(self._layers):
-            if array.shape[3] == self._length:
-                self._layers[layer] = self._grow(*array)
+        if self._layers[0].shape[3] == self._length or 2 * len(self) <= self._rows:
+            for layer, array in enumerate(self._layers):
+                self._layers[layer] = self._grow(*array[:, :, :, : self._length])
+            self._rows = len(self)
         self._length += 1
         self._padding = pad(self._padding, (0, 1))
 

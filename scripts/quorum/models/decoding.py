@@ -154,10 +154,11 @@ def _build_batch(
 
 def _has_room(batches: Sequence[_Batch], size: int) -> bool:
     """Whether a batch of so many tokens may join. One with transformers' own cache is written alone."""
-    if not isinstance(batches[0].cache, cohorts.Cohort):
-        return False
-    limit = min(max(KEPT_BYTES // batches[0].token_bytes, KEPT_TOKENS), 2 * KEPT_TOKENS)
-    return size + sum(len(batch.numbers) * batch.width for batch in batches) <= limit
+    for batch in batches:
+        if not isinstance(batch.cache, cohorts.Cohort):
+            return False
+        size += max(len(batch.numbers) * batch.width, batch.cache.allocated_tokens)
+    return size <= min(max(KEPT_BYTES // batches[0].token_bytes, KEPT_TOKENS), 2 * KEPT_TOKENS)
 
 
 def _advance(network: PreTrainedModel, batches: Sequence[_Batch], tokens: Sequence[int]) -> None:

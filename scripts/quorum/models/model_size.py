@@ -14,9 +14,9 @@ from quorum.models.decoding import KEPT_BYTES, KEPT_TOKENS
 
 MB, FLOAT_BYTES = 10**6, 4
 LIBRARIES_MB, DATA_MB = 500, 500
-ACTIVATIONS_MB, MIN_TOKENS, MAX_TOKENS = 850, 256, 1024
+ACTIVATIONS_MB, MIN_TOKENS, MAX_TOKENS = 760, 256, 1024
 """What a micro-batch may save for its backward pass, and the range of its tokens. Fewer make the products slow."""
-TRAINING_OVERHEAD, CACHE_OVERHEAD = 2.4, 1.4
+TRAINING_OVERHEAD, CACHE_OVERHEAD = 2.7, 1.4
 """The allocator's gaps and temporary arrays, as factors on saved activations and on the key-value cache."""
 LOGIT_ROWS = 1000
 MERGED_BYTES = 500_000_000
@@ -61,7 +61,8 @@ class Size(NamedTuple):
         adapter = 5 * FLOAT_BYTES * rank * self.layers * (9 * self.width + 2 * self.keys + 3 * self.inner) / MB
         training = TRAINING_OVERHEAD * self.micro_batch_tokens * self.token_mb + adapter
         sampling = CACHE_OVERHEAD * max(FLOAT_BYTES * KEPT_TOKENS * self.layers * 2 * self.keys, KEPT_BYTES) / MB
-        sampling += MERGED_BYTES / MB
+        in_layers = FLOAT_BYTES * (self.parameters - self.width * self.vocabulary)
+        sampling += in_layers / MB if in_layers <= MERGED_BYTES else 0
         logits = FLOAT_BYTES * LOGIT_ROWS * self.vocabulary / MB
         total = LIBRARIES_MB + DATA_MB + copies * self.weights_mb + logits + max(loading, training, sampling)
         return 100 * math.ceil(total / 100)

@@ -11,7 +11,7 @@ import torch
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from quorum.models import decoding, prefix_tree, prompt_reading
+from quorum.models import cohorts, decoding, prefix_tree, prompt_reading
 
 LINES = ("the nurse saw her.", "the doctor saw him, and they left.", "one two three.", "who asked?")
 CONTEXTS = ["", LINES[0], LINES[2], "\n".join(LINES[:2]), "\n".join(LINES), "\n".join(LINES[::-1])]
@@ -129,6 +129,23 @@ def test_new_rows_replace_ended_ones_within_the_limit(tiny, monkeypatch):
     assert max(steps) == 6
     # Written to their end, four batches of six rows would take 4 x 19 steps.
     assert len(steps) < 4 * 19 - 10
+
+
+def test_rows_that_end_at_once_leave_no_memory_behind(tiny, monkeypatch):
+    """One row of each batch goes on, so dozens of batches are written together."""
+    monkeypatch.setattr(decoding, "KEPT_TOKENS", 3 * 10 * 22)
+    monkeypatch.setattr(decoding, "KEPT_BYTES", 0)
+    advance, sizes = cohorts.advance, []
+
+    def measure(network, joined, *given):
+        hidden = advance(network, joined, *given)
+        arrays = [cohort._layers[0] for cohort in joined]
+        sizes.append(sum(array.untyped_storage().nbytes() / array[:, 0, :, 0].nbytes for array in arrays))
+        return hidden
+
+    monkeypatch.setattr(cohorts, "advance", measure)
+    decoding.write(tiny.network, [[5, 6]] * 200, np.zeros((200, 20)), 0, enough=lambda rows, _: [r % 10 for r in rows])
+    assert 0 < max(sizes) <= 1.5 * decoding.KEPT_TOKENS
 
 
 def test_a_beginning_is_read_once(tiny):

@@ -19,7 +19,7 @@ from quorum.workflow.jobs.engine import PlannedJob
 _SHAPE, _TRIAL_SECONDS = (640, 576, 1536), 0.1
 _RATE_EXPONENT = 0.55
 """A job also waits for memory, so twice the rate does not halve it. This fits CPUs of 90 and of 210 GFLOP/s."""
-_PARALLEL_PART = 0.85
+_PARALLEL_PART = 0.7
 """The part of a model's work that further threads share."""
 
 

@@ -54,7 +54,7 @@ def test_a_training_cannot_be_shared_between_cores(jobs, minutes):
 
 def test_threads_share_most_of_a_job():
     one, two = (machine.schedule_job(PlannedJob(1, "train_task", "", threads=count), 400) for count in (1, 2))
-    assert one.seconds == 400 and 200 < two.seconds < 260 and two.threads == 2
+    assert one.seconds == 400 and 200 < two.seconds < 300 and two.threads == 2
 
 
 @pytest.mark.parametrize(
