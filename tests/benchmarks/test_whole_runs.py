@@ -22,12 +22,13 @@ from quorum.tools.scan.counts import read_scan
 
 BUSY_LIMIT, FORECAST_ERROR = 1.2, 0.25
 ONE_SEED = "--task instructions --configfile config/quick.yaml"
-KEEP_HALF = "pandas.read_parquet('results/export/sentences')['id'].iloc[::2].to_csv('kept.csv', index=False)"
+BATCHES = "glob.glob('results/export/sentences/*.parquet')"
+KEEP_HALF = f"import glob; pandas.read_parquet({BATCHES})[::2].to_parquet('kept.parquet')"
 INTERFACES = {
     "evaluate": ["quorum.evaluate(pandas.read_csv('ours.csv'), seeds=1)"],
     "score": ["quorum.score('single_chats', seeds=1)"],
     "compose": ["quorum.compose()"],
-    "pipeline": [f"quorum export-texts {ONE_SEED}", KEEP_HALF, f"quorum test-pipeline --kept kept.csv {ONE_SEED}"],
+    "pipeline": [f"quorum export-texts {ONE_SEED}", KEEP_HALF, f"quorum test-pipeline --kept kept.parquet {ONE_SEED}"],
 }
 COLOURS = ["red", "blue", "green", "grey", "pink", "gold", "white", "black", "brown", "tan"]
 
