@@ -145,7 +145,7 @@ def test_rows_that_end_at_once_leave_no_memory_behind(tiny, monkeypatch):
 
     monkeypatch.setattr(cohorts, "advance", measure)
     decoding.write(tiny.network, [[5, 6]] * 200, np.zeros((200, 20)), 0, enough=lambda rows, _: [r % 10 for r in rows])
-    assert 0 < max(sizes) <= 1.5 * decoding.KEPT_TOKENS
+    assert 0 < max(sizes) <= decoding.KEPT_TOKENS
 
 
 def test_a_beginning_is_read_once(tiny):
