@@ -197,7 +197,7 @@ def sample(logits: torch.Tensor, uniform: torch.Tensor, temperature: float) -> t
 
 
 def _invert(masses: torch.Tensor, target: torch.Tensor) -> tuple[torch.Tensor, torch.Tensor]:
-    """Return the column in which each row's cumulative mass passes its target, and how far the target lies in it."""
+    """Return the column in which each row's cumulative mass passes its target, and the rest of that target."""
     import torch
 
     cumulative = torch.nn.functional.pad(masses.cumsum(-1), (1, 0))
