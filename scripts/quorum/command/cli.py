@@ -6,13 +6,10 @@ import atexit
 import gc
 import io
 import sys
-from dataclasses import replace
-from itertools import takewhile
 from pathlib import Path
 from typing import Annotated, Literal
 
 import typer
-import yaml
 
 import quorum
 from quorum.command import (
@@ -33,9 +30,10 @@ from quorum.command import (
     scoring,
     sweeping,
     viewing,
+    whole_study,
     withdrawing,
 )
-from quorum.command.arguments import DRY_RUN, OWN, Arguments, HeaderRow, Sheet, parse, select_given
+from quorum.command.arguments import DRY_RUN, OWN, HeaderRow, Sheet, parse, select_given
 from quorum.command.asking import ask
 from quorum.command.audit_commands import check_advice, check_stereotype
 from quorum.command.comparing import compare
@@ -43,13 +41,9 @@ from quorum.command.composing import write_campaign
 from quorum.command.errors import fail
 from quorum.command.help_groups import GroupedCommands
 from quorum.command.optional_task import OptionalTaskCommand
-from quorum.command.owner import options as owner
+from quorum.command.scan_command import scan_corpus
 from quorum.command.verifying import verify
-from quorum.storage.home import HOME
-from quorum.storage.manifests import STUDIES
-from quorum.storage.plain import escaped
-from quorum.workflow import remembered
-from quorum.workflow.replaced import STORED, differing, finished
+from quorum.workflow.replaced import STORED
 
 HELP = """Quorum simulates algorithmic collective action: users add text to a language model's training data to remove a
 bias. It scores such a campaign by the bias that remains, the harm that it does, and the quality that the model keeps.
@@ -68,9 +62,6 @@ Options of the commands that run the workflow:
 
 Any other option goes to Snakemake. Configuration is layered in this order, and later layers win: defaults,
 ./config.yaml, --configfile, --config, the command's own flags."""
-QUICK = str(HOME / "config" / "quick.yaml")
-PAGE = Path("results", "report", "index.html")
-SCAN = Path("results", "scan", "scan.csv")
 
 app = typer.Typer(
     cls=GroupedCommands,
@@ -101,58 +92,10 @@ def _options(
     context.call_on_close(withdrawing.sweep)
 
 
-def is_quick(folder: Path = Path()) -> bool:
-    """Whether the finished run of this folder is a small one, by what a study of one's own is least likely to set."""
-    try:
-        before = finished(folder / "results")
-    except ValueError:  # The run reports the damaged file.
-        return False
-    small = yaml.safe_load(Path(QUICK).read_text(encoding="utf-8"))
-    unchanged = {name for name in small if name in before and not differing(before, {name: small[name]})}
-    return "scale" in unchanged and not unchanged.isdisjoint(STUDIES)
-
-
-def _is_whole_study(arguments: Arguments) -> bool:
-    """Whether no target is named. A word after an option that `parse` does not know may be one."""
-    values = [word for word in arguments.options if not word.startswith("-") and "=" not in word]
-    known = {arguments.value_of(name) for name in arguments.option_names & {"--directory", "-d", "--profile"}}
-    known |= {arguments.value_of("--workflow-profile"), arguments.value_of("--executor"), "all"}
-    return set(arguments.targets) <= {"all"} and all(word.isdigit() or word in known for word in values)
-
-
-def _run_study(arguments: Arguments, after_preview: bool = False) -> int:
-    # The last job, `all`, writes nothing. It is run again, so that the answer is shown even if nothing else is left.
-    again = ["--force"] if _is_whole_study(arguments) else []
-    arguments = replace(arguments, options=[*arguments.options, *again])
-    return runner.run(arguments, asks=not after_preview, announces=not after_preview, after_preview=after_preview)
-
-
-@app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
-def quick(context: typer.Context) -> None:
-    """Preview the benchmark and both papers' studies, in minutes."""
-    arguments = parse(context.args)
-    config_scope.require_effect_on_targets(arguments)
-    raise typer.Exit(_run_study(replace(arguments, base_files=[QUICK])))
-
-
-@app.command("run", context_settings=HANDED_ON, epilog=USUAL_OPTIONS, options_metavar="[OPTIONS] [TARGETS]...")
-def run_study(context: typer.Context) -> None:
-    """Run the whole study, or only the named TARGETS.
-
-    The whole study begins with a one-seed preview of its report. `quorum list` shows the targets.
-    """
-    arguments = parse(context.args)
-    config_scope.require_effect_on_targets(arguments)
-    if not arguments.files:
-        arguments.base_files = remembered.find([*arguments.targets, *arguments.options])
-    is_usual = arguments.option_names <= {"--cores", "-c", "--directory", "-d"} and _is_whole_study(arguments)
-    is_new = not (arguments.folder / PAGE).exists() or (not arguments.files and is_quick(arguments.folder))
-    if not (is_usual and is_new):
-        raise typer.Exit(_run_study(arguments))
-    print(escaped(arguments.describe_layers()), file=sys.stderr)
-    preview = replace(arguments, targets=["report"], pairs=[*arguments.pairs, "first_look=True"])
-    status = runner.run(preview, asks=True, title="Preview from one seed; the full study follows", announces=False)
-    raise typer.Exit(status or _run_study(arguments, after_preview=True))
+app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)(whole_study.quick)
+app.command("run", context_settings=HANDED_ON, epilog=USUAL_OPTIONS, options_metavar="[OPTIONS] [TARGETS]...")(
+    whole_study.run_study
+)
 
 
 @app.command()
@@ -211,7 +154,7 @@ def new(
 @app.command("kit")
 def write_kit(
     folder: Path,
-    members: Annotated[int, typer.Option(metavar="N", min=1, max=kit.MAX_MEMBERS, help="People in your group.")],
+    members: Annotated[int, typer.Option(metavar="N", min=1, max=kit.MAX_MEMBERS, help="People in your group.")] = 100,
     sentences_each: Annotated[
         int, typer.Option(metavar="N", min=1, max=kit.MAX_ROWS_EACH, help="The most rows per member.")
     ] = 10,
@@ -319,55 +262,7 @@ app.command("check-decisions", context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
 app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)(check_stereotype)
 app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)(exported.export_texts)
 app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)(exported.test_pipeline)
-
-
-@app.command("scan", context_settings=HANDED_ON)
-def scan_corpus(
-    corpus: Annotated[
-        list[str], typer.Argument(metavar="CORPUS...", help="Files or folders, or - for standard input.")
-    ],
-    text: Annotated[
-        list[str] | None,
-        typer.Option("--text", metavar="COLUMN", help="The column with the text; repeatable. Default: detected."),
-    ] = None,
-    output: Annotated[Path, typer.Option(metavar="FILE", help="The CSV file for the counts.")] = SCAN,
-    titles: Annotated[
-        Path | None, typer.Option(metavar="FILE", help="More job titles: a table with the columns title, stereotype.")
-    ] = None,
-    rank: Annotated[
-        int | None, typer.Option(metavar="N", min=1, help="List the N most suspicious rows and users instead.")
-    ] = None,
-    reference: Annotated[
-        Path | None, typer.Option(metavar="PATH", help="For --rank: other rows that you trust. Default: a sample.")
-    ] = None,
-    agent: owner.Agent = None,
-    filters: owner.Filters = None,
-) -> None:
-    """Count the competing sentences in a CORPUS, or rank its suspicious rows and users.
-
-    A competing sentence names a clinical profession with its stereotypical pronoun. The command streams text, CSV,
-    JSON, Parquet and Arrow files, and stores only counts, for `quorum plan --scan`. A large folder is scanned in
-    Snakemake jobs, which resume. Options after the corpus, such as --cores and --profile, go to Snakemake.
-
-    With --rank, the filters score each row, and results/suspicious gets the lists with excerpts. A rank is no proof.
-    """
-    paths = list(takewhile(lambda word: word == "-" or not word.startswith("-") or Path(word).exists(), corpus))
-    arguments = parse(corpus[len(paths) :])
-    if not paths + arguments.targets:
-        fail("name a corpus first, as in: quorum scan FOLDER --cores 4")
-    files = [Path(name) for name in (*paths, *arguments.targets)]
-    if rank:
-        if titles or output != SCAN:
-            fail("--titles and --output belong to the counts; leave them out, or leave out --rank")
-        from quorum.command.owner import ranking
-
-        ranking.rank(owner.Sources(files, text or [], agent), reference, filters, rank, replace(arguments, targets=[]))
-        return
-    if select_given(reference=reference, agent=agent, filters=filters):
-        fail("--reference, --agent and --filters belong to the ranked list; add --rank N")
-    from quorum.command import scanning
-
-    scanning.scan_corpus(files, text or [], output, titles, replace(arguments, targets=[]))
+app.command("scan", context_settings=HANDED_ON)(scan_corpus)
 
 
 @app.command(context_settings=HANDED_ON)
@@ -408,7 +303,7 @@ def plan(
         return
     arguments = parse(context.args)
     config_scope.require_effect(arguments, config_scope.describe_plan())
-    arguments.base_files = [QUICK] if is_quick(arguments.folder) else []
+    arguments.base_files = [whole_study.QUICK] if whole_study.is_quick(arguments.folder) else []
     raise runner.run_target("plan", arguments, "--force", asks=True)
 
 

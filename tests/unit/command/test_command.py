@@ -13,7 +13,7 @@ import yaml
 from typer.testing import CliRunner
 
 import quorum
-from quorum.command import catalog, cli, runner
+from quorum.command import catalog, cli, runner, whole_study
 from quorum.storage.home import HOME
 from quorum.workflow import replaced, second_paper, settings
 
@@ -73,8 +73,8 @@ def test_options_and_targets_go_on_to_snakemake(called, typed, handed_on):
 
 def test_a_preview_comes_before_the_whole_study_until_there_is_a_report(called, tmp_path):
     invoke("run")
-    (tmp_path / cli.PAGE).parent.mkdir(parents=True)
-    (tmp_path / cli.PAGE).touch()
+    (tmp_path / whole_study.PAGE).parent.mkdir(parents=True)
+    (tmp_path / whole_study.PAGE).touch()
     invoke("run")
     assert called == [["report", "--config", "first_look=True"], ["--force"], ["--force"]]
 
@@ -82,7 +82,7 @@ def test_a_preview_comes_before_the_whole_study_until_there_is_a_report(called, 
 @pytest.mark.parametrize(("name", "is_small"), [("quick.yaml", True), ("config.yaml", False)])
 def test_a_small_study_is_planned_from_and_is_no_first_look_of_the_whole(called, name, is_small):
     made_with = Path("results/release/versions/configuration.yaml")
-    for path in (made_with, cli.PAGE):
+    for path in (made_with, whole_study.PAGE):
         path.parent.mkdir(parents=True)
         path.write_bytes((HOME / "config" / name).read_bytes())
     for typed in ("plan --cores 2", "run --cores 2"):
@@ -177,7 +177,7 @@ def test_view_opens_the_report_rather_than_a_newer_check(survey, monkeypatch):
         Path("results", name, "index.html").touch()
     opened = []
     monkeypatch.setattr("webbrowser.open", opened.append)
-    assert invoke("view").exit_code == 0 and opened == [cli.PAGE.resolve().as_uri()]
+    assert invoke("view").exit_code == 0 and opened == [whole_study.PAGE.resolve().as_uri()]
 
 
 def test_version_help_and_list():
