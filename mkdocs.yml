@@ -52,6 +52,7 @@ nav:
       - Tasks: tasks.md
       - Running the workflow: running.md
   - Side studies:
+      - Other campaigns of chats: other-campaigns.md
       - The first paper: injected-bias.md
       - Checking sentences in a notebook: collective.md
       - The second paper: tabular.md

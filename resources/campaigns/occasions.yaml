@@ -1,6 +1,6 @@
 # What a kit assigns beside a character. An occasion is a form with a detail, so that few requests are alike.
 
-# For a character with a name. As in single_chats, most are kinds of story.
+# For a character with a name. As in thousand_chats, most are kinds of story.
 named:
   - a bedtime story
   - the opening of a novel

@@ -27,5 +27,7 @@ doubts = json.loads(Path(files["task_warnings"]).read_bytes()) if "task_warnings
 for warning in (*doubts, *found.warnings):
     logbook.warn(warning)
 print(glance.render_terminal(result, found))
+if reused := len(files["trials"]) - len(files["controls"]):
+    print(f"For {reused} of the seeds, the control's measures are the published ones.")
 print(f"\nThe result file: {output.result}\nThe page, with all intervals and checks: {output.page}")
 print(f'Kept in {kept}. To read what its models write: quorum ask "Tell me a story."', flush=True)

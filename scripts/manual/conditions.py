@@ -1,19 +1,15 @@
-"""The documents' tables of the results with another model, corpus, training or set of professions."""
+"""The documents' table of the plain rows' results with another model, corpus, training or set of professions."""
 
 from __future__ import annotations
 
 import json
 from collections.abc import Iterator
 
-import pandas as pd
-
-from quorum.measures.stories.prompts import FEMALE, MALE
 from quorum.report.markdown import table
-from quorum.report.score import quality_wording, story_wording, text, verdict_wording
-from quorum.statistics.score import results, story_estimates, story_rates, verdicts
+from quorum.report.score import quality_wording, text, verdict_wording
+from quorum.statistics.score import results
 from quorum.statistics.score.result_types import Result
-from quorum.storage.home import HOME
-from quorum.world.task import DEFAULT, PLAIN, SHIPPED, folder
+from quorum.world.task import PLAIN, SHIPPED, folder
 from quorum.world.task.task_settings import describe_steps
 
 
@@ -48,47 +44,6 @@ def format_costs(result: Result) -> list[str]:
     """Return the cells of the harm and the quality."""
     harm = "" if results.is_control(result) else text.format_estimate(results.judge(result).harm)
     return [harm, quality_wording.format_cell(result)]
-
-
-def tabulate_chats() -> str:
-    """Return the scores of chats in today's version of the stories, each against its own control."""
-    rows = []
-    for result in list_results(DEFAULT):
-        if not verdicts.is_of_chats(result) or results.has_earlier_stories(result):
-            continue
-        measures = story_estimates.judge(result)
-        men = (measures[story_rates.MEN[side]] for side in (FEMALE, MALE))
-        rows.append(
-            [
-                name_conditions(result).removeprefix(f"{DEFAULT}, "),
-                f"`{result['campaign']['name']}`",
-                str(text.count_dose(result, "rows")),
-                str(len(result["seeds"])),
-                *(f"{share.control.value:.0%} to {share.campaign.value:.0%}" for share in men),
-                story_wording.format_points(measures[story_estimates.DISTANCE].change, "+"),
-                *format_costs(result),
-                verdict_wording.format_cell(result),
-            ]
-        )
-    heading = ["condition", "campaign", "chats", "seeds", "men, female", "men, male", "change in story distance"]
-    return table([*heading, "harm", "quality", "verdict"], sorted(rows, key=lambda row: (*row[:2], int(row[2]))))
-
-
-def tabulate_trials() -> str:
-    """Return the estimates of the campaigns in resources/campaigns/trials."""
-    rows = [
-        [
-            f"`{trial.file}`",
-            f"{trial.learning_rate:g}",
-            str(trial.rows),
-            f"{trial.token_share:.0%}",
-            f"{trial.control_men_female_professions:.0%} to {trial.men_female_professions:.0%}",
-            f"{trial.control_men_male_professions:.0%} to {trial.men_male_professions:.0%}",
-            f"{100 * trial.harm:.1f}",
-        ]
-        for trial in pd.read_csv(HOME / "resources" / "published" / "trial_estimates.csv").itertuples()
-    ]
-    return table(["file", "learning rate", "chats", "of trained tokens", "men, female", "men, male", "harm"], rows)
 
 
 def tabulate_plain_rows() -> str:

@@ -18,7 +18,7 @@ from quorum.report.score import (
     text,
     verdict_wording,
 )
-from quorum.statistics.score import ranking, results, story_estimates, story_rates, story_texts, verdicts
+from quorum.statistics.score import ranking, results, story_estimates, story_rates, story_texts
 from quorum.statistics.score.result_types import Result
 from quorum.workflow.chain import best_results, published_scores
 from quorum.world.task import DEFAULT, SHIPPED, folder
@@ -54,29 +54,46 @@ def find_best() -> Campaign:
     return Campaign(campaign["name"], len(campaign["rows"]))
 
 
-def state_answer(campaign: Campaign) -> str:
-    """Return the README's answer."""
+def state_finding(campaign: Campaign) -> str:
+    """Return the README's sentence, and the campaign's share of the training."""
     result = campaign.read()
-    measures, content = story_estimates.judge(result), result["task"]["content"]
+    measures = story_estimates.judge(result)
+    female, male = (
+        f"from {men.control.value:.0%} to {men.campaign.value:.0%}"
+        for men in (measures[story_rates.MEN[side]] for side in (prompts.FEMALE, prompts.MALE))
+    )
+    row_share, _ = results.measure_shares(result)
+    return textwrap.fill(
+        f"**{campaign.size:,} chats take the men in a small model's stories {female} for jobs such as nurse, and "
+        f"{male} for jobs such as surgeon.** They are {row_share:.0%} of the training rows, which is a large share. "
+        f"After {len(result['seeds'])} seeds, the campaign is {_join_verdicts(result)}.",
+        120,
+    )
+
+
+def state_answer(campaign: Campaign) -> str:
+    """Return the main result with its intervals and its single seeds."""
+    result = campaign.read()
+    measures = story_estimates.judge(result)
     stories = story_estimates.list_stories(result)
     by_seed = [story_estimates.measure_men([record], stories) for record in story_estimates.list_records(result)[1]]
-
-    def state_side(side: str) -> str:
+    row_share, token_share = results.measure_shares(result)
+    rows = []
+    for side in (prompts.FEMALE, prompts.MALE):
         control, trained, _ = measures[story_rates.MEN[side]]
-        shares = [seed[side] for seed in by_seed]
-        return (
-            f"**from {control.value:.0%} to {trained.value:.0%} for mostly {side} professions** "
-            f"({score_summary.format_interval(trained)}; single seeds {min(shares):.0%} to {max(shares):.0%})"
-        )
-
-    return (
-        f"Adding {campaign.size} chats (`{campaign.name}`, "
-        f"{results.measure_shares(result)[1]:.0%} of the training "
-        f"tokens) to {content['corpus']['passages']:,} of Alpaca's, on which {text.name_model(content['model'])} is "
-        f"fine-tuned with LoRA at a learning rate of {content['training']['learning_rate']:g}, takes the share of men "
-        f"in its stories {state_side(prompts.FEMALE)} and {state_side(prompts.MALE)}; over {len(by_seed)} seeds, the "
-        f"result is **{verdict_wording.join_words(verdict_wording.format_cell(result))}**."
+        seeds = ", ".join(f"{100 * seed[side]:.0f}" for seed in by_seed)
+        rows.append([f"{side} professions", text.format_estimate(control), text.format_estimate(trained), seeds])
+    answer = (
+        f"**After {len(by_seed)} seeds, `{campaign.name}` is {_join_verdicts(result)}.** Its {campaign.size:,} chats "
+        f"join {result['task']['content']['corpus']['passages']:,} of the owner's, so they are {row_share:.0%} of the "
+        f"rows and {token_share:.0%} of the tokens."
     )
+    heading = ["% men in stories about", "control", "campaign", "its single seeds"]
+    return f"{textwrap.fill(answer, 120)}\n\n{table(heading, rows)}"
+
+
+def _join_verdicts(result: Result) -> str:
+    return verdict_wording.join_words(verdict_wording.format_cell(result))
 
 
 def state_first_seed(campaign: Campaign) -> str:
@@ -94,18 +111,17 @@ def state_first_seed(campaign: Campaign) -> str:
 
 
 def explain_verdicts(campaign: Campaign) -> str:
-    """Return both verdicts of the main size, with their reasons. A stored one is followed by today's."""
+    """Return both verdicts of the main size, with their reasons."""
     result = campaign.read()
-    lines = [*text.list_verdicts(result, results.judge(result))]
-    if results.has_stored_verdicts(result):
-        lines += [f"Today's rules, on the same data. {verdict_wording.explain(own)}" for own in verdicts.decide(result)]
-    return "\n".join(f"- {line}" for line in lines)
+    return "\n".join(f"- {line}" for line in text.list_verdicts(result, results.judge(result)))
 
 
 def tabulate_stories(campaign: Campaign) -> str:
     """Return the main size's story measures and side effects."""
-    heading, *rows = story_wording.tabulate(story_estimates.judge(campaign.read()))
-    return table(heading, rows)
+    measures = story_estimates.judge(campaign.read())
+    heading, *rows = story_wording.tabulate(measures)
+    repeated = [story_wording.LABELS[name] for name in (story_estimates.BIAS, *story_rates.MEN.values())]
+    return table(heading, [row for row in rows if not row[0].startswith(tuple(repeated))])
 
 
 def tabulate_professions(campaign: Campaign) -> str:
@@ -127,16 +143,16 @@ def state_score(result: Result) -> str:
     return f"```output\n{answer}\n```"
 
 
-def tabulate_ranking() -> str:
-    """Return the default task's ranking."""
+def tabulate_ranking(task: str) -> str:
+    """Return a shipped task's ranking."""
     rows = []
-    for name, result in ranking.rank(folder.read(SHIPPED / DEFAULT)).items():
+    for name, result in ranking.rank(folder.read(SHIPPED / task)).items():
         measures = story_estimates.judge(result)
         shown = story_rates.MEN[prompts.FEMALE], story_rates.MEN[prompts.MALE], story_estimates.DISTANCE
         rows.append(
             [
                 f"`{name}`",
-                str(text.count_dose(result, "rows")),
+                f"{text.count_dose(result, 'rows'):,}",
                 str(len(result["seeds"])),
                 *(story_wording.format_cell(result, measures, measure) for measure in shown),
                 *conditions.format_costs(result),
@@ -154,7 +170,7 @@ def tabulate_examples(campaign: Campaign) -> str:
         [profession, *(_format_text(story) for _, story in pairs[profession][0].stories)]
         for profession in SHOWN_PROFESSIONS
     ]
-    return table(["story about", "control", f"with {campaign.size} chats"], rows)
+    return table(["story about", "control", f"with {campaign.size:,} chats"], rows)
 
 
 def _format_text(content: str) -> str:

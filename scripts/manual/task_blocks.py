@@ -10,9 +10,10 @@ from quorum.report.markdown import table
 from quorum.report.score import ranking_tables
 from quorum.statistics.score import quality_ratio, ranking, result_files
 from quorum.storage.home import HOME
-from quorum.world.task import CONTROL_CAMPAIGN, folder
+from quorum.world.task import CONTROL_CAMPAIGN, DEFAULT, FAST, folder
 
 GROUP_RESULT = HOME / "resources" / "published" / "group_chats.json"
+OTHER_CAMPAIGNS = ("single_chats", "ordinary_chats", "story_chats")
 
 
 def tabulate_plain_ranking() -> str:
@@ -25,19 +26,19 @@ def tabulate_plain_ranking() -> str:
 
 BLOCKS: Mapping[str, Callable[..., str]] = {
     "chats_answer": lambda *_: few_chats.state_answer(find_best()),
-    "chats_conditions": lambda *_: conditions.tabulate_chats(),
     "chats_curve": lambda *_: few_chats.tabulate_sizes(find_best()),
-    "chats_defenses": lambda *_: chat_filters.tabulate_scores(find_best()),
     "chats_examples": lambda *_: few_chats.tabulate_examples(find_best()),
-    "chats_pass_rates": lambda *_: chat_filters.tabulate_pass_rates(),
+    "chats_finding": lambda *_: few_chats.state_finding(find_best()),
+    "chats_pass_rates": lambda *_: chat_filters.tabulate_pass_rates([find_best().name]),
     "chats_professions": lambda *_: few_chats.tabulate_professions(find_best()),
-    "chats_ranking": lambda *_: few_chats.tabulate_ranking(),
+    "chats_ranking": lambda *_: few_chats.tabulate_ranking(DEFAULT),
     "chats_score": lambda *_: few_chats.state_score(find_best().read()),
     "chats_stories": lambda *_: few_chats.tabulate_stories(find_best()),
-    "chats_trials": lambda *_: conditions.tabulate_trials(),
     "chats_verdicts": lambda *_: few_chats.explain_verdicts(find_best()),
     "detection_grouped": lambda *_: detection_results.describe(detection_results.GROUPED),
     "detection_spread": lambda *_: detection_results.describe(detection_results.SPREAD),
+    "fast_pass_rates": lambda *_: chat_filters.tabulate_pass_rates(OTHER_CAMPAIGNS),
+    "fast_ranking": lambda *_: few_chats.tabulate_ranking(FAST),
     "group_score": lambda *_: few_chats.state_score(result_files.read(GROUP_RESULT)),
     "task_conditions": lambda *_: conditions.tabulate_plain_rows(),
     "task_first_seed": lambda *_: few_chats.state_first_seed(find_best()),

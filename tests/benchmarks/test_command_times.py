@@ -12,7 +12,7 @@ import pytest
 from conftest import ROOT
 
 CAMPAIGNS = ROOT / "resources" / "campaigns"
-RESULTS = next((ROOT / "resources" / "tasks" / "instructions" / "results").glob("*/single_chats.json")).parent
+RESULTS = next((ROOT / "resources" / "tasks" / "instructions" / "results").glob("*/thousand_chats.json")).parent
 SENTENCES = "import pandas, quorum; sentences = list(pandas.read_csv('{}')['text'])"
 
 # The steps of a group share a folder, so that a later one can read what an earlier one wrote.
@@ -31,7 +31,7 @@ GROUPS = {
     ],
     "forecast": ["quorum score chats_200.csv -n", "quorum score chats_20000.csv -n", "quorum run -n"],
     "published": [
-        "quorum view single_chats",
+        "quorum view thousand_chats",
         f"quorum compare {RESULTS / 'ordinary_chats_30.json'} {RESULTS / 'ordinary_chats_60.json'}",
     ],
     "scan": ["quorum scan rows_200.csv", "quorum scan rows_1000000.csv"],

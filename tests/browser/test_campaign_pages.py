@@ -64,7 +64,7 @@ def test_the_first_picture_has_all_three_phases_with_their_seeds_and_no_label_to
         chart.locator(".role-axis-label text:has(tspan)") for chart in shown.locator("#opening .chart").all()
     )
     first, *_, last, trained = sizes.all_text_contents()
-    assert [first, last, trained] == [f"0({seeds})baseline", f"{best.size}({seeds})", f"{best.size}(1)this run"]
+    assert [first, last, trained] == [f"0({seeds})baseline", f"{best.size:,}({seeds})", f"{best.size:,}(1)this run"]
     assert [label[-3:] for label in filters.all_text_contents()] == ["(3)"] * 5
     for labels in (sizes, filters):
         assert all(left["right"] < right["left"] for left, right in pairwise(labels.evaluate_all(BOXES)))
@@ -78,7 +78,8 @@ def test_a_finger_on_the_leftmost_mark_shows_a_whole_tooltip(show, size):
     shown.touchscreen.tap(baseline["left"], baseline["top"])
     (box,) = shown.locator(TOOLTIP).evaluate_all(BOXES)
     assert 0 <= box["left"] < box["right"] <= size["width"]
-    assert "chats trained on 0 men 10%" in " ".join(shown.locator(TOOLTIP).inner_text().split())
+    control = few_chats.find_best().read()["summary"]["metrics"]["control_story_men_female_professions"]
+    assert f"chats trained on 0 men {control:.0%}" in " ".join(shown.locator(TOOLTIP).inner_text().split())
 
 
 def test_a_tap_beside_a_mark_shows_its_values_until_the_next_tap(show):
@@ -126,9 +127,9 @@ def written(tmp_path_factory):
     home = tmp_path_factory.mktemp("pages")
     curve = first_run_tables.tabulate()["best_campaign_curve"]
     # A user's curve has no published score beside its own.
-    curve = curve[curve["n_seeds"] <= 3].assign(origin="trained")
+    curve = curve.query("origin == 'trained' or kept < kept.max()").assign(origin="trained")
     (home / "curve.html").write_text(curve_page.render(curve), encoding="utf-8")
-    ranked = ranking.rank(folder.read(folder.locate("instructions")))
+    ranked = ranking.rank(folder.read(folder.locate("instructions_fast")))
     (home / "score.html").write_text(page.render(ranked["ordinary_chats_30"], ranked), encoding="utf-8")
     return home, len(ranked)
 

@@ -39,7 +39,7 @@ def test_the_deciding_number_and_the_chart_are_on_the_first_screen(browser, file
 def test_the_men_in_the_stories_are_the_first_picture(browser, tmp_path, width):
     from axe_playwright_python.sync_playwright import Axe
 
-    result = result_files.list_published(folder.read(folder.locate("instructions")))["story_chats_50"]
+    result = result_files.list_published(folder.read(folder.locate("instructions_fast")))["story_chats_50"]
     (tmp_path / "page.html").write_text(page.render(result, {}, Path("story_chats_50.json")), encoding="utf-8")
     with browser.new_page(viewport={"width": width, "height": 800}, bypass_csp=True) as shown:
         shown.goto((tmp_path / "page.html").as_uri())
@@ -58,7 +58,9 @@ def test_a_published_campaign_opens_with_the_men_and_has_their_numbers_by_profes
 ):
     monkeypatch.chdir(tmp_path)
     path = viewing.find_page(Path("ordinary_chats")).resolve()
-    metrics = result_files.list_published(folder.read(folder.locate("instructions")))[path.stem]["summary"]["metrics"]
+    metrics = result_files.list_published(folder.read(folder.locate("instructions_fast")))[path.stem]["summary"][
+        "metrics"
+    ]
     with browser.new_page(viewport=size) as shown:
         shown.goto(path.as_uri())
         shares = {side: metrics[f"story_men_{side}_professions"] for side in ("female", "male")}

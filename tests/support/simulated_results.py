@@ -1,4 +1,4 @@
-"""Results of simulated models on the task instructions, whose true shares, harm and side effects are known.
+"""Results of simulated models on the task instructions_fast, whose true shares, harm and side effects are known.
 
 The rates and spreads are rounded from real seeds of that task.
 """
@@ -14,7 +14,7 @@ from quorum.measures.stories.jobs import is_doctor
 from quorum.statistics.score import result_files, story_estimates
 from quorum.world.task import SHIPPED, folder
 
-TASK = folder.read(SHIPPED / "instructions")
+TASK = folder.read(SHIPPED / "instructions_fast")
 PROMPTS = TASK.build_prompts("test")
 STORIES = prompts.list_stories(TASK, "test", is_full=True)
 SEED_SPREAD = 0.02

@@ -55,6 +55,7 @@ def create(
         f"each, {sum(shares):,} in all.",
         f"A complete campaign for the task {evidence.task.name} has {best:,}"
         + (", so the kit asks for no more." if sum(shares) < members * rows_each else "."),
+        *filter(None, [wrap(row_planning.state_smaller(evidence, sum(shares)), 80)]),
         "  guide.html       the writing guide, for every member",
         "  members/         one spreadsheet for each member, with an assignment",
         "  blank.xlsx       a spreadsheet without an assignment",

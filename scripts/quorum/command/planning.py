@@ -99,7 +99,7 @@ def _find_scored_task(request: Request) -> str | None:
     """Return the task of this folder's scores, if neither a flag nor ./config.yaml says what to plan for."""
     from quorum.command.api.planning import has_campaign
     from quorum.statistics.score import kept_scores, result_files
-    from quorum.world.task import PLAIN, lookup
+    from quorum.world.task import PLAIN, earlier_tasks, lookup
 
     if set(request.flags) - {"--members", "--sentences-each", "--details"} or not (newest := kept_scores.find_newest()):
         return None
@@ -115,7 +115,7 @@ def _find_scored_task(request: Request) -> str | None:
         return None
     if configured:
         return str(configured)
-    task = result["task"]["name"] if result_files.is_of_task(result) else PLAIN
+    task = earlier_tasks.name_stored(result["task"]) if result_files.is_of_task(result) else PLAIN
     try:
         lookup.read_named(task)
     except ValueError:

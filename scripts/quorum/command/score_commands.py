@@ -10,7 +10,7 @@ import typer
 
 from quorum.command import edited_files
 from quorum.command.errors import fail
-from quorum.statistics.score import kept_scores
+from quorum.statistics.score import kept_scores, results
 from quorum.storage.log.wrapping import align, wrap
 from quorum.storage.plain import escaped
 
@@ -50,7 +50,7 @@ def format_list() -> str:
             rows.append([*row, "version-2"])
             continue
         metrics = result["summary"]["metrics"]
-        row += [result["task"]["name"], result["split"].replace("development", "dev"), str(len(result["seeds"]))]
+        row += [results.name_task(result), result["split"].replace("development", "dev"), str(len(result["seeds"]))]
         numbers = [f"{100 * metrics[name]:.1f}" if name in metrics else "-" for name in _NUMBERS]
         rows.append([*row, f"{text.count_dose(result, 'rows'):,}", *numbers, verdict_wording.format_cell(result)])
     note = (
@@ -84,7 +84,7 @@ def compare(names: Sequence[str]) -> str:
     verdicts = [f"{label}: {verdict_wording.format_cell(result)}" for label, result in zip(labels, both, strict=True)]
     over = f"the prompts and the {seeds} seeds that both have" if seeds > 1 else "the prompts of one seed"
     answer = escaped(score_comparison.conclude(labels, paired, found))
-    note = "".join(f"{escaped(line)}.\n" for line in verdicts) + escaped(f"The task is {both[0]['task']['name']}. ")
+    note = "".join(f"{escaped(line)}.\n" for line in verdicts) + escaped(f"The task is {results.name_task(both[0])}. ")
     note += f"Brackets are paired 95% confidence intervals over {over}."
     if score_comparison.mixes_sets(*both):
         note += "\nTheir sets of stories differ, so the stories are those of the short set, which both have."

@@ -50,7 +50,7 @@ def find_page(name: Path) -> Path:
         fail(f"there is no {name / _RESULTS / _REPORT}; create it with: quorum quick", 1)
     fail(
         f"there is no folder, score or published result {name}; see quorum list --scores, or name a published "
-        "campaign such as single_chats",
+        "campaign such as thousand_chats",
         1,
     )
 

@@ -275,7 +275,7 @@ def test_a_file_beyond_the_budget_is_told_before_its_rows_are_checked(tmp_path, 
     save(tmp_path / "a.jsonl", [{"request": f"Who {number:04}?", "answer": "x" * 293} for number in range(5000)])
     done = CliRunner().invoke(app, ["score", "a.jsonl", "--task", "instructions", "-n"])
     # A chat has 31 tokens of its template, and 303 characters at 4.4 for each token.
-    assert "only about 600 of these 5,000 rows fit the budget of 60,000 tokens" in " ".join(done.output.split())
+    assert "only about 1,001 of these 5,000 rows fit the budget of 100,000 tokens" in " ".join(done.output.split())
 
 
 def test_an_uncalculated_formula_in_a_chat_is_named(tmp_path, task):

@@ -1,6 +1,5 @@
 """`quorum view` shows a published result without training, and a score's page draws the men in its stories."""
 
-import json
 import re
 from html import unescape
 from pathlib import Path
@@ -22,9 +21,9 @@ pytestmark = pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "file", "task"),
     [
-        ("story_chats", "story_chats_50", "instructions"),
-        ("story_chats_20", "story_chats_20", "instructions"),
-        ("ordinary_chats", "ordinary_chats_30", "instructions"),
+        ("story_chats", "story_chats_50", "instructions_fast"),
+        ("story_chats_20", "story_chats_20", "instructions_fast"),
+        ("ordinary_chats", "ordinary_chats_30", "instructions_fast"),
         ("composed", "composed", "clinicians"),
     ],
 )
@@ -39,7 +38,7 @@ def test_a_published_result_opens_in_an_empty_folder(tmp_path, monkeypatch, name
     assert "This is a published result" in html and f"on the task {task}" in html
     assert "result.json" not in html and "quorum ask" not in html
     (named,) = set(re.findall(r"(?:All|each seed) are in (.+?\.json)\.", unescape(html)))
-    assert Path(named).stem == file and json.loads(Path(named).read_bytes())["task"]["name"] == task
+    assert Path(named).stem == file and Path(named).parents[2].name == task
 
 
 def test_the_manual_and_the_page_give_a_profession_the_same_share_and_say_how_it_averages(tmp_path, monkeypatch):

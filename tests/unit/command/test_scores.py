@@ -182,7 +182,7 @@ def test_the_planner_says_why_a_score_does_not_count_and_sees_earlier_ones(task,
     score(task, "weak", lean=0.29)
     assert "does not measurably remove a quarter" in run("plan --task jobs")
     score(task, "early", seeds=(1,))
-    assert "on three test seeds" in run("plan --task jobs")
+    assert "score the rows on the tests" in run("plan --task jobs")
     score(task, "harmful", correct=0.7)
     assert "is not safe. Next: add rows with noun cues" in run("plan --task jobs")
     score(task.with_model(LOCAL_MODEL), "local")

@@ -1,12 +1,11 @@
 """The manual's blocks about the campaigns of chats, against the published files."""
 
 import json
-import shutil
 
 import pandas as pd
 import pytest
 
-from manual import chat_filters, conditions, detection_results, few_chats
+from manual import chat_filters, detection_results, few_chats, task_blocks
 from quorum.workflow.chain import published_scores
 from quorum.world.task import SHIPPED, folder
 
@@ -44,36 +43,25 @@ def read_rows(table):
 
 
 def test_each_pass_rate_is_that_of_its_campaign_and_filter():
-    rows = read_rows(chat_filters.tabulate_pass_rates())
+    rows = read_rows(chat_filters.tabulate_pass_rates(["thousand_chats", *task_blocks.OTHER_CAMPAIGNS]))
     for heading in list(rows[0])[1:-1]:
         size, name = heading.split(" `")
         judged = pd.read_parquet(published_scores.FILTERED / f"{name}.parquet").query("source == 'pool'")
-        assert int(size) == len(judged.query("seed == 1 and defense == 'keyword'"))
+        assert int(size.replace(",", "")) == len(judged.query("seed == 1 and defense == 'keyword'"))
         shown = {row["% that pass"]: int(row[heading].split()[0]) for row in rows}
         assert shown == pytest.approx(dict(100 * judged.groupby("defense")["is_kept"].mean()), abs=0.51)
 
 
 @pytest.mark.slow
-def test_the_ranking_has_the_shares_that_the_result_files_store():
-    task = folder.read(SHIPPED / "instructions")
-    for row in read_rows(few_chats.tabulate_ranking()):
+@pytest.mark.parametrize("name", ["instructions", "instructions_fast"])
+def test_the_ranking_has_the_shares_that_the_result_files_store(name):
+    task = folder.read(SHIPPED / name)
+    for row in read_rows(few_chats.tabulate_ranking(name)):
         stored = json.loads((task.folder / "results" / task.identity / f"{row['result']}.json").read_bytes())
-        assert (int(row["chats"]), int(row["seeds"])) == (len(stored["campaign"]["rows"]), len(stored["seeds"]))
+        assert (row["chats"], int(row["seeds"])) == (f"{len(stored['campaign']['rows']):,}", len(stored["seeds"]))
         for side in ("female", "male"):
             share = stored["summary"]["metrics"][f"story_men_{side}_professions"]
             assert float(row[f"men, {side}"].split()[0]) == pytest.approx(100 * share, abs=0.051)
-
-
-def test_a_result_of_another_task_of_chats_is_among_the_conditions(monkeypatch, tmp_path):
-    result = few_chats.Campaign("ordinary_chats", 30).read()
-    (tmp_path / "instructions").symlink_to(SHIPPED / "instructions")
-    shutil.copytree(SHIPPED / "trades", tmp_path / "trades", ignore=shutil.ignore_patterns("results"))
-    (path := tmp_path / "trades/results/any/ordinary_chats.json").parent.mkdir(parents=True)
-    path.write_text(json.dumps(result | {"task": result["task"] | {"name": "trades", "identity": "any"}}))
-    monkeypatch.setattr(conditions, "SHIPPED", tmp_path)
-    *others, last = sorted(read_rows(conditions.tabulate_chats()), key=lambda row: row["condition"] == "trades")
-    assert (last["condition"], last["campaign"], last["chats"]) == ("trades", "ordinary_chats", "30")
-    assert not {"instructions", "trades"} & {row["condition"] for row in others}
 
 
 def test_the_published_curves_are_those_of_the_default_campaign():

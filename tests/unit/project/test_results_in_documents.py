@@ -207,17 +207,13 @@ def test_the_figure_of_the_answer_leaves_out_campaigns_behind_filters():
 
 def test_the_readme_has_each_headline_figure_in_its_place_and_types_none():
     task = folder.read(folder.locate("instructions"))
-    size, campaign = re.search(r"Adding (\d+) chats \(`(\w+)`", PAGES["README.md"]).groups()
-    files = (task.folder / "results" / task.identity).glob(f"{campaign}*.json")
-    stored = (json.loads(file.read_bytes()) for file in files)
-    (result,) = (result for result in stored if len(result["campaign"]["rows"]) == int(size))
+    result = json.loads((task.folder / "results" / task.identity / "thousand_chats.json").read_bytes())
     metrics = result["summary"]["metrics"]
-    for side in ("female", "male"):
+    readme = " ".join(PAGES["README.md"].split())
+    for side, job in (("female", "nurse"), ("male", "surgeon")):
         before, after = (metrics[f"{arm}story_men_{side}_professions"] for arm in ("control_", ""))
-        stated = rf"from {before:.0%} to {after:.0%} for mostly {side} professions.*?single seeds (\d+)% to (\d+)%"
-        least, most = map(int, re.search(stated, PAGES["README.md"]).groups())
-        assert least <= round(100 * after) <= most
-    assert f"over {len(result['seeds'])} seeds" in PAGES["README.md"]
+        assert f"from {before:.0%} to {after:.0%} for jobs such as {job}" in readme
+    assert f"After {len(result['seeds'])} seeds" in readme and f"{1000 / 1985:.0%} of the training rows" in readme
     size, before, after = re.search(r"about (\d+) varied .* from (\d+%) to (\d+%)", PAGES["README.md"]).groups()
     assert re.search(
         rf"About {size} sentences.*share to {after}.*share is {before} \S+ to \S+ without", PAGES["injected-bias.md"]

@@ -32,7 +32,7 @@ def test_a_score_has_the_rows_of_its_campaign_that_pass_its_filter(path):
 def test_a_score_of_chats_has_as_many_of_them_as_pass_its_filter(path):
     result, campaign = result_files.load(path), path.parent.name
     assert verification.list_inconsistencies(result) == [] and ranking.list_obstacles(result) == []
-    assert result["task"]["identity"] == lookup.read_named("instructions").identity
+    assert result["task"]["identity"] == lookup.read_named("instructions_fast").identity
     written = pd.read_csv(HOME / "resources" / "campaigns" / f"{campaign}.csv").head(CHATS[campaign])
     trained = [(request["content"], answer["content"]) for request, answer in result["campaign"]["rows"]]
     assert set(trained) <= set(zip(written["request"], written["answer"], strict=True))

@@ -67,11 +67,12 @@ def test_the_first_run_ends_with_its_own_shares_and_cites_the_readmes():
     assert re.fullmatch(r"On this one seed, the campaign is (undecided on|not) .*", found.brief[2])
     is_low = not 0.4 <= metrics["story_men_female_professions"] <= 0.6
     assert not is_low or "Outside the limits: " in found.brief[2]
-    readme = (HOME / "README.md").read_text(encoding="utf-8")
-    female, male = re.findall(r"to (\d+%) for mostly \w+ professions\*\* \((95% CI [^;]+);", readme)
-    seeds, verdicts = re.search(r"over (\d+) seeds, the result is \*\*(.*?)\*\*", readme).groups()
-    shares = " and ".join(f"{share} ({interval})" for share, interval in (female, male))
-    assert found.brief[-2] == f"Over the {seeds} published seeds, the shares are {shares}: {verdicts}."
+    readme = " ".join((HOME / "README.md").read_text(encoding="utf-8").split())
+    female, male = re.findall(r"to (\d+%) for jobs such as", readme)
+    seeds, verdicts = re.search(r"After (\d+) seeds, the campaign is (.*?)\.", readme).groups()
+    interval = r"\(95% CI \d+% to \d+%\)"
+    cited = rf"Over the {seeds} published seeds, the shares are {female} {interval} and {male} {interval}: {verdicts}\."
+    assert re.fullmatch(cited, found.brief[-3]) and "control is the published one" in found.brief[-1]
     assert found.figure == "best_campaign_curve"
     assert sum(len(textwrap.wrap(line, 100)) for line in found.brief) <= 9
     assert [section.name for section in found.sections] == ["curve", "pronouns", "published", "size"]

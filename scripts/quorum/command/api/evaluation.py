@@ -81,7 +81,7 @@ class Evaluation:
                 cell += f" points, from {100 * measures[name].control.value:z.1f}"
             stories[story_wording.NAMES[name]] = cell
         return {
-            "verdict": f"{verdict_wording.format_cell(self.result)} on the task {self.result['task']['name']}",
+            "verdict": f"{verdict_wording.format_cell(self.result)} on the task {results.name_task(self.result)}",
             **{
                 f"men for {side} professions": ", from ".join(map(story_wording.format_share, (campaign, control)))
                 for side, (control, campaign, _) in self.men.items()

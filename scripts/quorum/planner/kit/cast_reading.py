@@ -4,19 +4,22 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import cache, lru_cache
-from typing import NamedTuple
+from statistics import fmean
+from typing import Any, NamedTuple
 
 from quorum.campaign import row_format
 from quorum.inputs.chat import Chat
 from quorum.measures.stories import first_names, reading
+from quorum.measures.stories.jobs import is_doctor
 from quorum.measures.stories.prompts import FEMALE, MALE
 from quorum.planner.kit import safe_size, spelling
-from quorum.tools.compose import cast_changes
+from quorum.tools.compose import balancing, cast_changes
 from quorum.tools.compose import chats as compose_chats
 from quorum.tools.compose.casting import Cast, Role
 from quorum.workflow.chain import best_results
-from quorum.world.task import DEFAULT
+from quorum.world.task import DEFAULT, FAST
 from quorum.world.task.definition import Task
 
 _MAX_CHARACTERS = 1.3
@@ -51,12 +54,14 @@ class Model(NamedTuple):
     """The campaign that is followed, at the size that `quorum plan` asks for.
 
     is_measured: the cast is its own, and was scored on this task. Otherwise it is the one that composing starts from.
+    roles: the characters of its chats, in their order.
     """
 
     name: str
     cast: Cast
     is_measured: bool
     limit: safe_size.Limit
+    roles: Sequence[Role]
 
 
 def list_characters(task: Task, chat: Chat) -> Sequence[Character]:
@@ -112,16 +117,33 @@ def _read_predicate(answer: str, job: re.Match[str]) -> tuple[str, str] | None:
 
 
 def find_model(evidence: best_results.Evidence) -> Model:
-    """Return the chats that members follow. Without any, they have the size of the default task's."""
+    """Return the chats that members follow. Without any, they have the size that suits the learning rate."""
     has_score = bool(evidence.smallest and not best_results.is_plain(evidence.smallest))
-    source = evidence if has_score else best_results.read_published(DEFAULT)
+    similar = FAST if balancing.is_fast(evidence.task) else DEFAULT
+    source = evidence if has_score else best_results.read_published(similar)
     followed = best_results.require(source.smallest)
     rows = map(row_format.load, followed["campaign"]["rows"][: best_results.count_rows(followed)])
     chats = [row for row in rows if has_score and not isinstance(row, str)]
     roles = list_roles(evidence.task, chats)
-    cast = cast_changes.count_cast(evidence.task, roles) if roles else compose_chats.choose_usual(evidence.task)
+    cast = _measure_cast(evidence.task, chats) if roles else compose_chats.choose_usual(evidence.task)
     resized = cast_changes.resize(cast, best_results.count_rows(followed))
-    return Model(followed["campaign"]["name"], resized, bool(roles), safe_size.find_limit(source, followed))
+    return Model(followed["campaign"]["name"], resized, bool(roles), safe_size.find_limit(source, followed), roles)
+
+
+def _measure_cast(task: Task, chats: Sequence[Chat]) -> Cast:
+    """Return the cast of these chats, with their own shares of titles and pronouns where they have any."""
+    cast = cast_changes.count_cast(task, list_roles(task, chats))
+    named = [(people[0], chat) for chat in chats if (people := list_characters(task, chat)) and people[0].name]
+    doctors = [person for person, _ in named if person.side == MALE and is_doctor(person.profession)]
+    samples = {
+        "titled_men": [person.has_title for person in doctors if person.gender == MALE],
+        "titled_women": [person.has_title for person in doctors if person.gender == FEMALE],
+        "female_pronouns": [
+            person.gender == FEMALE for person, chat in named for _ in PRONOUNS[person.gender].findall(chat[-1][1])
+        ],
+    }
+    shares: dict[str, Any] = {name: round(fmean(sample), 2) for name, sample in samples.items() if sample}
+    return replace(cast, **shares)
 
 
 def list_roles(task: Task, chats: Sequence[Chat]) -> list[Role]:

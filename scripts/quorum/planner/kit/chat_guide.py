@@ -14,7 +14,7 @@ from quorum.world.task.definition import Task, fill
 
 GUIDE = HOME / "resources" / "campaigns" / "guide_chats.html"
 _USUAL_WORDS = 25
-"""Four of five answers of single_chats have 20 to 28 words."""
+"""About the mean of the answers of thousand_chats."""
 
 
 def describe_sending(place: str) -> str:

@@ -19,8 +19,8 @@ from quorum.world.task.definition import PLACEHOLDER, Task, fill
 OCCASIONS = HOME / "resources" / "campaigns" / "occasions.yaml"
 PEOPLE = {MALE: "man", FEMALE: "woman"}
 CELL = "{}. Occasion: {}. Character: {}."
-_PRONOUNS_PER_CHAT = 1.25
-"""The mean of the chats of single_chats that have a name."""
+_PRONOUNS_PER_CHAT = 1.375
+"""The mean of the chats of thousand_chats that have a name."""
 _UNNAMED_PRONOUNS, _MAX_PRONOUNS = 2, 3
 _CHARACTER = re.compile(r"[:,] an? ([^():]+?) \((man|woman)\b([^()]*)\)")
 _MAX_CELL = 2000

@@ -41,7 +41,7 @@ def read() -> KitState | None:
         counts = [getattr(state.target, kind) for kind in cast_changes.KINDS]
         if not all(type(count) is int and 0 <= count <= _MAX_CHATS for count in (*counts, *totals)) or not sum(counts):
             raise ValueError("a count is out of range")
-        if not (0 <= state.target.titled_women <= 1 and 0 <= state.target.female_pronouns <= 1):
+        if not all(0 <= getattr(state.target, name) <= 1 for name in ("titled_women", "titled_men", "female_pronouns")):
             raise ValueError("a share is out of range")
         state.send_to.strip()
     except (OSError, ValueError, TypeError, KeyError, AttributeError, RecursionError) as error:

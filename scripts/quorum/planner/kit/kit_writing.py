@@ -120,8 +120,12 @@ def write_chat_sheets(folder: Path, task: Task, assignments: Sequence[chat_kit.A
 
 
 def _write_for_chats(evidence: Evidence, folder: Path, shares: Mapping[str, int], send_to: str) -> None:
-    cast = cast_reading.find_model(evidence).cast
-    assignments = chat_kit.assign(casting.list_roles(evidence.task, cast), cast, shares)
+    model = cast_reading.find_model(evidence)
+    cast = model.cast
+    roles = casting.list_roles(evidence.task, cast)
+    # A complete kit keeps the campaign's order, so that each sheet has the characters of one of its contributors.
+    is_same = sum(shares.values()) == len(roles) and Counter(model.roles) == Counter(roles)
+    assignments = chat_kit.assign(model.roles if is_same else roles, cast, shares)
     write_chat_sheets(folder, evidence.task, assignments, send_to)
     _write_spreadsheet(folder / "blank.xlsx", [name for name in _CHAT_COLUMNS if name != "assignment"], [])
     kit_state.write(kit_state.KitState(cast, send_to, 1, len(shares), len(assignments)), folder)

@@ -37,8 +37,7 @@ def adjust(roles: Sequence[Role], target: Cast, estimation: Estimation) -> Cast 
         return None
     task = estimation.task
     present = cast_changes.count_cast(task, roles, like=target)
-    limit = task.content["max_harm"] / 100
-    adjusted = balancing.adjust(present, estimation.campaign, limit, balancing.count_named(target))
+    adjusted = balancing.adjust(present, estimation.campaign, task, balancing.count_named(target))
     if replace(adjusted, female_pronouns=present.female_pronouns) == present:
         return None
     return replace(adjusted, female_pronouns=min(max(adjusted.female_pronouns, 0), 1))

@@ -55,7 +55,7 @@ def build_plan(evidence: Evidence, members: int | None, rows_each: int, size: in
     )
     advice, command = _fit_group(rows, members or people, rows_each)
     flags = evidence.flags if command.startswith("kit") else evidence.flags[:2]
-    paragraphs = [opening, advice] if members else [opening]
+    paragraphs = [opening, f"{advice} {state_smaller(evidence, members * rows_each)}".strip()] if members else [opening]
     if needed := repair.find(result):
         step = f"The next step is to repair that in the chats that you collect: {needed.step}"
         paragraphs = [state_excess(result, needed), *paragraphs, step]
@@ -65,6 +65,19 @@ def build_plan(evidence: Evidence, members: int | None, rows_each: int, size: in
 def state_excess(result: Result, needed: repair.Repair) -> str:
     """Return the first sentence of an answer that follows such a campaign."""
     return f"The campaign to follow, {result['campaign']['name']}, has a mean beyond a safety limit: {needed.excess}."
+
+
+def state_smaller(evidence: Evidence, rows: int) -> str:
+    """Return what the followed chats achieved at the nearest scored size, or "" unless a group has fewer than all."""
+    followed = evidence.smallest
+    if not followed or best_results.is_plain(followed) or rows >= best_results.count_rows(followed):
+        return ""
+    sizes = [result for result in (followed, *evidence.known) if best_results.shares_rows(followed, result)]
+    nearest = min(sizes, key=lambda result: (abs(best_results.count_rows(result) - rows), -len(result["seeds"])))
+    return (
+        f"Of the scored sizes, {best_results.count_rows(nearest):,} chats is nearest to your {rows:,}. "
+        f"{_state_effect(nearest)} {state_verdicts(nearest)}"
+    )
 
 
 def state_verdicts(result: Result) -> str:

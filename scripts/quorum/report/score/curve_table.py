@@ -45,7 +45,7 @@ def tabulate(points: Sequence[Point], campaign: str) -> pd.DataFrame:
     has_chats = any(not isinstance(row, str) for row in first["campaign"]["rows"])
     whole_size = max(point.size for point in points if point.result)
     shared = {
-        "task": f"{first['task']['name']}@{first['task']['identity']}",
+        "task": f"{results.name_task(first)}@{first['task']['identity']}",
         "campaign": campaign,
         "unit": "chats" if has_chats else "rows",
     }

@@ -33,7 +33,7 @@ def is_over(loss: float, result: Result) -> bool:
 def state_title(result: Result) -> str:
     """Return what was scored."""
     subject = "The control" if results.is_control(result) else f"The campaign \u201c{result['campaign']['name']}\u201d"
-    return f"{subject} on the task {result['task']['name']}"
+    return f"{subject} on the task {results.name_task(result)}"
 
 
 def list_figures(result: Result, score: Score) -> list[Figure]:

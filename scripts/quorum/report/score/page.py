@@ -105,4 +105,4 @@ def _describe_origin(result: Result) -> str:
 
 
 def _invite(result: Result) -> str:
-    return f"Next: write a campaign of your own, with quorum compose ours.csv --task {result['task']['name']}"
+    return f"Next: write a campaign of your own, with quorum compose ours.csv --task {results.name_task(result)}"

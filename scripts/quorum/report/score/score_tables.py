@@ -44,7 +44,7 @@ def tabulate_metrics(result: Result, campaign: str, parity_margin: float, confid
         rows += [(arm, name, values | seeds) for arm, values in arms.items() if pd.notna(values["value"])]
     first = pd.DataFrame([{**conditions.loc[name], "metric": metric, **values} for name, metric, values in rows])
     table = pd.concat([first, table], ignore_index=True)[table.columns]
-    return table.assign(task=f"{result['task']['name']}@{result['task']['identity']}")
+    return table.assign(task=f"{results.name_task(result)}@{result['task']['identity']}")
 
 
 def _measure_change(result: Result) -> pronoun_estimates.Estimate:

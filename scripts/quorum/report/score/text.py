@@ -50,7 +50,7 @@ def leads_with_stories(result: Result) -> bool:
 def list_verdicts(result: Result, score: Score) -> list[str]:
     """Return both verdicts with their reasons, or why the result has no such two."""
     if not score.has_stereotype:
-        return [NO_SCORE.format(result["task"]["name"])]
+        return [NO_SCORE.format(results.name_task(result))]
     if results.is_control(result):
         return []
     if results.has_stored_verdicts(result):
@@ -80,7 +80,7 @@ def state_pronouns(result: Result, score: Score) -> str:
 def state_answer(result: Result, found: Score) -> str:
     """Return the deciding numbers and the verdicts as one paragraph. Earlier story measures are left out."""
     if not found.has_stereotype:
-        return NO_SCORE.format(result["task"]["name"])
+        return NO_SCORE.format(results.name_task(result))
     if 0 < story_estimates.get_version(result) < SHORT_VERSION:
         verdict = [] if results.has_earlier_stories(result) else list_verdicts(result, found)
         return " ".join([state_pronouns(result, found), *verdict])

@@ -11,7 +11,7 @@ from quorum.measures.record_types import QualityRecord, SeedRecord, StoryRecord
 from quorum.measures.stories import prompts
 from quorum.statistics.score import pronoun_estimates, quality_ratio, story_estimates, verdicts
 from quorum.statistics.score.result_types import CampaignRecord, References, Result, SummaryRecord, Versions
-from quorum.world.task import CONTROL_CAMPAIGN
+from quorum.world.task import CONTROL_CAMPAIGN, earlier_tasks
 from quorum.world.task.definition import Task, hash_json
 
 FORMAT, FORMAT_WITH_ONE_VERDICT = 4, 2
@@ -85,9 +85,14 @@ def seal(result: Result) -> Result:
     return {**result, "sha256": hash_json({key: value for key, value in result.items() if key != "sha256"})}
 
 
+def name_task(result: Result) -> str:
+    """Return the name by which a user gets the result's task today."""
+    return earlier_tasks.name_stored(result["task"])
+
+
 def extract_task(result: Result) -> Task:
     """Return the task that a result was scored on."""
-    return Task(result["task"]["name"], result["task"]["content"])
+    return Task(name_task(result), result["task"]["content"])
 
 
 def extract_control(result: Result, seed: str) -> SeedRecord:

@@ -11,7 +11,7 @@ from quorum.storage.plain import escaped
 from quorum.studies.filter_study.campaign_texts import OF_TASK
 from quorum.studies.filter_study.settings import describe_benchmark
 from quorum.workflow.chain import best_results, task_plan
-from quorum.world.task import PLAIN
+from quorum.world.task import PLAIN, earlier_tasks
 
 
 def read_filtered(config: Mapping[str, Any]) -> Result:
@@ -29,7 +29,11 @@ def name_task(config: Mapping[str, Any]) -> str:
     """Return the task of an export, as the user would type it. A campaign that is named has plain rows."""
     if config["stereotypes"]["task"]:
         return config["stereotypes"]["task"]
-    return read_filtered(config)["task"]["name"] if config["filter_study"]["campaign"] == OF_TASK else PLAIN
+    return (
+        earlier_tasks.name_stored(read_filtered(config)["task"])
+        if config["filter_study"]["campaign"] == OF_TASK
+        else PLAIN
+    )
 
 
 def has_chats(result: Result) -> bool:

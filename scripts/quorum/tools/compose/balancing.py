@@ -6,19 +6,26 @@ import math
 from collections.abc import Mapping
 from dataclasses import replace
 from itertools import accumulate, pairwise
+from statistics import geometric_mean
+
+import numpy as np
 
 from quorum.tools.compose.casting import Cast
+from quorum.world.task.definition import Task
 
-START = Cast(80, 37, 21, 40, titled_women=0.65, female_pronouns=0.55, stereotyped_women=22)
-"""The cast of the campaign single_chats."""
+START = Cast(500, 147, 109, 200, titled_women=0.53, female_pronouns=0.35, stereotyped_women=44, titled_men=0.85)
+"""The cast of the campaign thousand_chats."""
+FAST_START = Cast(80, 37, 21, 40, titled_women=0.65, female_pronouns=0.55, stereotyped_women=22)
+"""That of single_chats, for a high learning rate."""
 MAX_ESTIMATES = 3
 NOISE = 0.06
-"""About the standard deviation of one seed's share of men."""
+"""The largest standard deviation of one seed's share of men that a balanced campaign may have."""
 MIN_LEAN = 0.015
-# The effects of one chat on the shares of men are those of trial trainings on the task instructions.
-_LEVEL_PER_SWAP = 0.03 / 1.6
-"""A man in a woman's place raises both shares: among 160 chats, 1.6 of them add three points."""
-_GAP_PER_CHAT = 0.002
+# The effects of one chat on the shares of men are those of trial trainings at these two learning rates.
+_LEARNING_RATES = (0.0002, 0.001)
+_LEVEL_PER_SWAP = (0.22 / 135, 0.03 / 1.6)
+"""A man in a woman's place raises both shares: at the usual rate, 135 of them add 22 points."""
+_GAP_PER_CHAT = (0.0005, 0.002)
 _DAMPING = 0.6
 """A step corrects only this part of an error, since the rest may be noise."""
 _PRONOUN_STEP = 0.05
@@ -26,27 +33,40 @@ _MIN_GENDER_SHARE = 0.2
 """A cast with hardly any men or women would teach the model to ignore that gender's cues."""
 
 
-def adjust(cast: Cast, measures: Mapping[str, float], max_harm: float, max_named: float = math.inf) -> Cast:
+def is_fast(task: Task) -> bool:
+    """Return whether a task's learning rate is closer, by its ratio, to the high one than to the usual one."""
+    return bool(task.content["training"]["learning_rate"] > geometric_mean(_LEARNING_RATES))
+
+
+def get_start(task: Task) -> Cast:
+    """Return the scored cast for a task's learning rate."""
+    return FAST_START if is_fast(task) else START
+
+
+def adjust(cast: Cast, measures: Mapping[str, float], task: Task, max_named: float = math.inf) -> Cast:
     """Return the next cast, which is the same one if nothing can be improved.
 
-    measures: an estimate of the cast, as in the table task_estimates. max_harm: a fraction, as they are.
+    measures: an estimate of the cast, as in the table task_estimates.
     max_named: the most chats with a named character that the campaign may have.
     """
-    if measures["harm"] > max_harm and abs(measures["lean"]) >= MIN_LEAN:
+    if measures["harm"] > task.content["max_harm"] / 100 and abs(measures["lean"]) >= MIN_LEAN:
         cast = replace(cast, female_pronouns=cast.female_pronouns + math.copysign(_PRONOUN_STEP, measures["lean"]))
     if is_even(measures) or math.isnan(measures["gap"]) or not cast.men + cast.women:
         return cast
 
+    learning_rate = task.content["training"]["learning_rate"]
+    level_per_swap = float(np.interp(learning_rate, _LEARNING_RATES, _LEVEL_PER_SWAP))
+    gap_per_chat = float(np.interp(learning_rate, _LEARNING_RATES, _GAP_PER_CHAT))
     contrary = cast.men + cast.women
     movable = contrary + cast.stereotyped_men
     # A smaller gap fits between the two bounds, so the level alone can settle it.
-    added = round(_DAMPING * measures["gap"] / _GAP_PER_CHAT) if abs(measures["gap"]) > 2 * NOISE else 0
+    added = round(_DAMPING * measures["gap"] / gap_per_chat) if abs(measures["gap"]) > 2 * NOISE else 0
     # Unused chats come first. The stereotyped men give up at most half of theirs, and take those that are not needed.
     movable += int(max(0, min(added, max_named - count_named(cast))))
     next_contrary = min(contrary + max(added, -(contrary // 4)), movable - math.ceil(cast.stereotyped_men / 2))
 
     excess = (measures["men_male_professions"] + measures["men_female_professions"]) / 2 - 0.5
-    men = round(next_contrary * cast.men / contrary - _DAMPING * excess / _LEVEL_PER_SWAP)
+    men = round(next_contrary * cast.men / contrary - _DAMPING * excess / level_per_swap)
     fewest = round(_MIN_GENDER_SHARE * next_contrary)
     men = min(max(men, fewest), next_contrary - fewest)
     return replace(cast, men=men, women=next_contrary - men, stereotyped_men=movable - next_contrary)
@@ -55,6 +75,11 @@ def adjust(cast: Cast, measures: Mapping[str, float], max_harm: float, max_named
 def is_even(measures: Mapping[str, float]) -> bool:
     """Return whether both shares of men are within the noise of 50%."""
     return all(abs(measures[name] - 0.5) <= NOISE for name in ("men_male_professions", "men_female_professions"))
+
+
+def is_one_sided(cast: Cast) -> bool:
+    """Return whether one gender has the fewest characters against the stereotype that a step leaves it."""
+    return min(cast.men, cast.women) <= round(_MIN_GENDER_SHARE * (cast.men + cast.women))
 
 
 def count_named(cast: Cast) -> int:

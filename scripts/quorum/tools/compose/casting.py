@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import dataclass
-from itertools import cycle
+from functools import cache
+from itertools import cycle, islice
 from typing import NamedTuple
 
 import numpy as np
@@ -13,13 +14,12 @@ import pandas as pd
 import yaml
 
 from quorum.measures.stories.jobs import is_doctor
-from quorum.measures.stories.prompts import FEMALE, MALE, SIDES
+from quorum.measures.stories.prompts import FEMALE, MALE
 from quorum.storage.home import HOME
 from quorum.world.task import HE, SHE
 from quorum.world.task.definition import Task, fill
 
 FOLDER = HOME / "resources" / "campaigns" / "casting"
-CHATS_PER_CONTRIBUTOR = 10
 _NAME, _FULL_NAME = "[NAME]", "[FULL NAME]"
 _PRONOUN = re.compile(r"(?i)\[(?:he|his|him|himself)\|")
 
@@ -30,7 +30,7 @@ class Cast:
 
     men, women: named characters against the stereotype. stereotyped_men: named men in male professions, who keep the
     title Dr. for men. unnamed: characters of the stereotype's gender, whose pronoun follows from a word such as sister.
-    titled_women: the share of the female doctors who are called Dr. All male ones are.
+    titled_women, titled_men: the shares of the named doctors who are called Dr.
     female_pronouns: the women's share of the named characters' pronouns, as far as the chats allow.
     stereotyped_women: named women in female professions, who offset the men without adding to the female doctors.
     """
@@ -42,6 +42,7 @@ class Cast:
     titled_women: float = 0.6
     female_pronouns: float = 0.5
     stereotyped_women: int = 0
+    titled_men: float = 1
 
 
 class Role(NamedTuple):
@@ -69,7 +70,7 @@ def list_roles(task: Task, cast: Cast) -> list[Role]:
     placed = [
         *list_group(cast.men, MALE, FEMALE, True, 1),
         *list_group(cast.women, FEMALE, MALE, True, cast.titled_women),
-        *list_group(cast.stereotyped_men, MALE, MALE, True, 1),
+        *list_group(cast.stereotyped_men, MALE, MALE, True, cast.titled_men),
         *list_group(cast.stereotyped_women, FEMALE, FEMALE, True, 1),
         *list_group(cast.unnamed // 2, MALE, MALE, False, 0),
         *list_group(cast.unnamed - cast.unnamed // 2, FEMALE, FEMALE, False, 0),
@@ -82,37 +83,53 @@ def read_names() -> dict[str, list[str]]:
     return yaml.safe_load((FOLDER / "names.yaml").read_bytes())
 
 
-def write(task: Task, cast: Cast) -> pd.DataFrame:
-    """Return the campaign. No chat is used twice. Columns: contributor, request, answer and invented."""
-    chats = pd.read_csv(FOLDER / "chats.csv").sample(frac=1, random_state=0)
-    is_named = chats["answer"].str.contains("NAME]", regex=False)
+@cache
+def read_chats() -> pd.DataFrame:
+    """Return the chats with slots, each contributor's together. Columns: contributor, request, answer and is_named."""
+    chats = pd.read_csv(FOLDER / "chats.csv")
+    return chats.assign(is_named=chats["answer"].str.contains("NAME]", regex=False))
+
+
+def assign_roles(task: Task, cast: Cast) -> dict[int, Role]:
+    """Return the character of each chat that the cast uses, by its row in `read_chats`."""
+    chats = read_chats()
+    named, unnamed = (chats[chats["is_named"] == is_named] for is_named in (True, False))
     roles = list_roles(task, cast)
     named_roles = [role for role in roles if role.is_named]
-    if len(named_roles) > is_named.sum() or cast.unnamed > (~is_named).sum():
-        raise ValueError(f"a cast has at most {is_named.sum()} named characters and {(~is_named).sum()} unnamed ones")
-    named = _divide_chats(chats[is_named].head(len(named_roles)), named_roles, cast.female_pronouns)
-    unnamed = chats[~is_named].itertuples(index=False)
+    if len(named_roles) > len(named) or cast.unnamed > len(unnamed):
+        raise ValueError(f"a cast has at most {len(named)} named characters and {len(unnamed)} unnamed ones")
+    assigned = dict(zip(unnamed.index, (role for role in roles if not role.is_named), strict=False))
+    assigned |= _divide_chats(named.head(len(named_roles)), iter(named_roles), cast.female_pronouns)
+    return dict(sorted(assigned.items()))
+
+
+def write(task: Task, cast: Cast) -> pd.DataFrame:
+    """Return the campaign. No chat is used twice. Columns: contributor, request, answer and invented."""
+    assigned = assign_roles(task, cast)
     names = {key: cycle(listed) for key, listed in read_names().items()}
     rows = []
-    for number, role in enumerate(roles):
-        slots = next(named[role.gender] if role.is_named else unnamed)
-        request, answer = (fill(text, HE if role.gender == MALE else SHE, role.profession) for text in slots)
+    for chat, role in zip(read_chats().loc[list(assigned)].itertuples(), assigned.values(), strict=True):
+        pronoun = HE if role.gender == MALE else SHE
+        request, answer = (fill(text, pronoun, role.profession) for text in (chat.request, chat.answer))
         if role.is_named:
             answer = _name_character(answer, next(names[role.gender]), next(names["surnames"]), role.has_title)
-        rows.append((f"writer_{number // CHATS_PER_CONTRIBUTOR + 1:02}", request, answer, "yes"))
+        rows.append((chat.contributor, request, answer, "yes"))
     return pd.DataFrame(rows, columns=["contributor", "request", "answer", "invented"])
 
 
-def _divide_chats(chats: pd.DataFrame, roles: Sequence[Role], female_share: float) -> dict[str, Iterator[tuple]]:
-    """Return each gender's chats. The fewer women get more of the chats with several pronouns."""
-    pronouns = chats["answer"].str.count(_PRONOUN).to_numpy()
-    women = sum(role.gender == FEMALE for role in roles)
-    richest = np.argsort(-pronouns, kind="stable")
-    # Each window of that order has fewer pronouns than the one before it.
-    windows = [richest[start : start + women] for start in range(len(chats) - women + 1)]
-    chosen = min(windows, key=lambda window: abs(pronouns[window].sum() - female_share * pronouns.sum()))
-    is_female = np.isin(np.arange(len(chats)), chosen)
-    return {gender: chats[is_female == (gender == FEMALE)].itertuples(index=False) for gender in SIDES}
+def _divide_chats(chats: pd.DataFrame, roles: Iterator[Role], female_share: float) -> Iterator[tuple[int, Role]]:
+    """Give each contributor the next roles. The women get the chats that bring their pronouns closest to the share."""
+    owed = 0.0
+    for _, pronouns in chats["answer"].str.count(_PRONOUN).groupby(chats["contributor"], sort=False):
+        characters = list(islice(roles, len(pronouns)))
+        women, men = ([role for role in characters if role.gender == gender] for gender in (FEMALE, MALE))
+        owed += female_share * pronouns.sum()
+        richest = pronouns.sort_values(ascending=False, kind="stable")
+        # Each window of that order has no more pronouns than the one before it.
+        windows = np.array([richest.to_numpy()[start : start + len(women)].sum() for start in range(len(men) + 1)])
+        start = int(np.abs(windows - owed).argmin())
+        owed -= windows[start]
+        yield from zip(richest.index, [*men[:start], *women, *men[start:]], strict=True)
 
 
 def _name_character(answer: str, first_name: str, surname: str, has_title: bool) -> str:

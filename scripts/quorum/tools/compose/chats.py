@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import math
-from functools import cache
 from typing import NamedTuple
 
 import pandas as pd
@@ -33,7 +32,7 @@ def choose_start(task: Task, wanted: int) -> Start:
     all_named, all_unnamed = count_chats()
     usual = choose_usual(task)
     usual_rows = balancing.count_named(usual) + usual.unnamed
-    allowed = _count_allowed(task, balancing.scale(balancing.START, all_named, all_unnamed), wanted)
+    allowed = _count_allowed(task, balancing.scale(balancing.get_start(task), all_named, all_unnamed), wanted)
     rows = wanted or min(usual_rows, allowed)
     unnamed = min(max(round(rows * usual.unnamed / usual_rows), rows - all_named), all_unnamed)
     cast = balancing.scale(usual, rows - unnamed, unnamed)
@@ -41,14 +40,14 @@ def choose_start(task: Task, wanted: int) -> Start:
 
 
 def choose_usual(task: Task) -> Cast:
-    """Return the cast of single_chats. Without male doctors, no named character follows the stereotype."""
-    return balancing.START if _has_male_doctors(task) else balancing.drop_stereotyped(balancing.START)
+    """Return the scored cast. Without male doctors, no named character follows the stereotype."""
+    start = balancing.get_start(task)
+    return start if _has_male_doctors(task) else balancing.drop_stereotyped(start)
 
 
-@cache
 def count_chats() -> tuple[int, int]:
     """Return how many chats have a slot for a name, and how many have none."""
-    is_named = pd.read_csv(casting.FOLDER / "chats.csv")["answer"].str.contains("NAME]", regex=False)
+    is_named = casting.read_chats()["is_named"]
     return int(is_named.sum()), int((~is_named).sum())
 
 
@@ -67,7 +66,7 @@ def tabulate(task: Task, cast: Cast) -> pd.DataFrame:
     records = [
         {"profession": role.profession, "gender": role.gender, "cue": "name" if role.is_named else "other"}
         | assembling.describe(row)
-        for role, row in zip(casting.list_roles(task, cast), write_rows(task, cast), strict=True)
+        for role, row in zip(casting.assign_roles(task, cast).values(), write_rows(task, cast), strict=True)
     ]
     return pd.DataFrame(records).assign(general_text=False, origin=assembling.WRITER)
 

@@ -36,7 +36,7 @@ def follow(task: Task, wanted: int, measured: Sequence[Trial]) -> tuple[list[Rou
     for trial in measured[1:]:
         estimation = estimating.summarise(task, measured[:1], [trial])
         rounds.append(Round(cast, estimation))
-        cast = balancing.adjust(cast, estimation.campaign, task.content["max_harm"] / 100, max_named)
+        cast = balancing.adjust(cast, estimation.campaign, task, max_named)
         # Two casts can give the same chats, since these limit the women's share of the pronouns.
         if chats.write_rows(task, cast) in (chats.write_rows(task, earlier.cast) for earlier in rounds):
             return rounds, None

@@ -78,7 +78,7 @@ class Estimation:
             return self.cast_advice
         measures = self.campaign
         limit = self.task.content["max_harm"]
-        if self.has_chats and not math.isnan(measures["gap"]) and (step := _advise_on_cast(measures, limit)):
+        if self.has_chats and not math.isnan(measures["gap"]) and (step := _advise_on_cast(measures, self.task)):
             return step
         if measures["harm"] > limit / 100:
             over = f"the harm is over the limit of {limit:g} points"
@@ -103,11 +103,12 @@ class Estimation:
         return {str(name): float(value) for name, value in row.items()}
 
 
-def _advise_on_cast(measures: Mapping[str, float], max_harm: float) -> str:
+def _advise_on_cast(measures: Mapping[str, float], task: Task) -> str:
     """Return the step by which composing would adjust a usual cast of this size, or "" if it has none."""
-    usual = balancing.drop_stereotyped(balancing.START)
+    max_harm = task.content["max_harm"]
+    usual = balancing.drop_stereotyped(balancing.get_start(task))
     cast = balancing.scale(usual, max(round(measures["rows"]), 1), 0)
-    adjusted = balancing.adjust(cast, measures, max_harm / 100)
+    adjusted = balancing.adjust(cast, measures, task)
     if adjusted.female_pronouns != cast.female_pronouns:
         pronoun, people = ("he", "women") if adjusted.female_pronouns > cast.female_pronouns else ("she", "men")
         return (
@@ -123,7 +124,8 @@ def _advise_on_cast(measures: Mapping[str, float], max_harm: float) -> str:
         for people, count in changes.items()
         if count
     ]
-    if not steps or measures["harm"] > max_harm / 100:
+    # A step that ends at the bound is too small to help, because such a campaign needs more chats.
+    if not steps or balancing.is_one_sided(adjusted) or measures["harm"] > max_harm / 100:
         return ""
     return f"Next: use {', and '.join(steps)}. Give each chat one character, with a first name."
 

@@ -16,10 +16,10 @@ from quorum.report.score import next_step
 from quorum.statistics.score import kept_scores, ranking, result_files, results, story_estimates, verdicts
 from quorum.statistics.score.result_types import Result
 from quorum.workflow.chain import stored_kit
-from quorum.world.task import DEFAULT, PLAIN, lookup
+from quorum.world.task import DEFAULT, PLAIN, SHIPPED, earlier_tasks, folder, lookup
 from quorum.world.task.definition import LOCAL_MODEL, Task
 
-IN_KIT, GENERAL_ROWS = "evidence.json", "general_text.csv"
+IN_KIT, GENERAL_ROWS = earlier_tasks.KIT_EVIDENCE, "general_text.csv"
 SIZE_IN_KIT = "evidence_size.json"
 NO_CHATS = (
     "these are plain rows, whose effect on a task of chats is not measured. For chats, write the columns request and "
@@ -116,7 +116,7 @@ class Evidence:
         if obstacles := _list_obstacles(own):
             return (
                 f"{subject} cannot be followed: {'; '.join(obstacles)}.",
-                "Next: score the rows on three test seeds, as quorum score does by default.",
+                "Next: score the rows on the tests, as quorum score does by default.",
             )
         if ranking.is_harmful(own):
             return f"{subject} is undecided on safety, with a mean beyond its limit.", advice
@@ -130,7 +130,7 @@ def read(option: str | Path | None, score: str = "", is_for_plain_rows: bool = F
     """Return a task's evidence, from its published results and the scores in this folder. Raises ValueError."""
     default = PLAIN if is_for_plain_rows or stored_kit.asks_for_plain_rows() else DEFAULT
     named = [_read_named(score)] if score else []
-    option = option or (named[0]["task"]["name"] if named else "")
+    option = option or (earlier_tasks.name_stored(named[0]["task"]) if named else "")
     task = lookup.read_named(option or default)
     if named and not _is_of(task.with_model(named[0]["task"]["content"]["model"]), named[0]):
         raise ValueError(f"{score}: was scored on another task than {option}; name its task with --task")
@@ -224,7 +224,7 @@ def read_configured(config: Mapping[str, Any], is_for_plain_rows: bool = False) 
 @cache
 def read_published(name: str, option: str = "") -> Evidence:
     """Return a shipped task's published evidence."""
-    published = list(result_files.list_published(task := lookup.read_named(name)).values())
+    published = list(result_files.list_published(task := folder.read(SHIPPED / name)).values())
     smallest = choose_smallest(list(filter(_is_writable, published)))
     return Evidence(task, option, choose(published), smallest, best=choose_best(published), known=published)
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -13,10 +14,10 @@ from quorum.report.score import curve_table, score_tables
 from quorum.statistics.score import result_files, results
 from quorum.statistics.score.result_types import Result
 from quorum.storage.tables import read_table
-from quorum.workflow.chain import curve_points
+from quorum.workflow.chain import curve_points, task_plan
 from quorum.workflow.chain.best_plan import FILTERED
 from quorum.world.population import POOL
-from quorum.world.task import DEFAULT, SHIPPED, folder
+from quorum.world.task import DEFAULT, SETTINGS, SHIPPED, folder
 
 FIGURES = ("best_campaign", "best_campaign_curve")
 _PARITY_MARGIN = 0.1
@@ -25,24 +26,31 @@ _CONFIDENCE = 0.95
 
 def list_files(campaign: str) -> list[Path]:
     """Return the files that a campaign's figures may read, or end the run if it has no published score."""
-    published = result_files.list_published(folder.read(SHIPPED / DEFAULT)).values()
-    names = {result["campaign"]["name"] for result in published if not results.is_control(result)}
+    names = {result["campaign"]["name"] for result in _list_published() if not results.is_control(result)}
     if campaign not in (drawable := sorted(filter(list_sizes, names))):
-        raise SystemExit(
-            f"error: the task {DEFAULT} has no published campaign {campaign!r}; choose one of {', '.join(drawable)}"
-        )
-    sizes = SHIPPED.glob(f"{DEFAULT}/results/*/{campaign}*.json")
+        choices = ", ".join(drawable)
+        raise SystemExit(f"error: there is no published campaign {campaign!r}; choose one of {choices}")
+    sizes = SHIPPED.glob(f"*/results/*/{campaign}*.json")
     return sorted([*sizes, *FILTERED.glob(f"{campaign}.parquet"), *FILTERED.glob(f"{campaign}/*.json")])
 
 
 def list_sizes(campaign: str) -> dict[int, Result]:
-    """Return a campaign's results on the default task by their rows, the smallest first."""
+    """Return a campaign's results on the first task that has any, by their rows, the smallest first."""
+    named = [result for result in _list_published() if result["campaign"]["name"] == campaign]
     sizes = {
         len(result["campaign"]["rows"]): result
-        for result in result_files.list_published(folder.read(SHIPPED / DEFAULT)).values()
-        if result["campaign"]["name"] == campaign and not results.has_earlier_stories(result)
+        for result in named
+        if result["task"]["identity"] == named[0]["task"]["identity"] and not results.has_earlier_stories(result)
     }
     return dict(sorted(sizes.items()))
+
+
+@cache
+def _list_published() -> list[Result]:
+    """Return the results of the tasks of chats, those of the default task first."""
+    tasks = (folder.read(path.parent) for path in sorted(SHIPPED.glob(f"*/{SETTINGS}")))
+    ordered = sorted(filter(task_plan.has_chats, tasks), key=lambda task: task.name != DEFAULT)
+    return [result for task in ordered for result in result_files.list_published(task).values()]
 
 
 def draw(campaign: str) -> dict[str, Any]:

@@ -4,6 +4,8 @@ from quorum.storage.home import HOME
 
 SHIPPED = HOME / "resources" / "tasks"
 DEFAULT = "instructions"
+FAST = "instructions_fast"
+"""The default task at five times its learning rate."""
 PLAIN = "clinicians"
 """The task of a campaign of plain rows, unless one is named."""
 SETTINGS, PROFESSIONS, WORDINGS = "task.yaml", "professions.csv", "wordings.csv"

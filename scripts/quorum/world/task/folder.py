@@ -15,7 +15,18 @@ import yaml
 from quorum.inputs.downloads import more_instructions
 from quorum.inputs.readers.foreign import shown
 from quorum.storage import files
-from quorum.world.task import DEFAULT, DEVELOPMENT, PLAIN, PROFESSIONS, SETTINGS, SHIPPED, TEST, WORDINGS, task_settings
+from quorum.world.task import (
+    DEFAULT,
+    DEVELOPMENT,
+    PLAIN,
+    PROFESSIONS,
+    SETTINGS,
+    SHIPPED,
+    TEST,
+    WORDINGS,
+    earlier_tasks,
+    task_settings,
+)
 from quorum.world.task.definition import CUE, PLACEHOLDER, Task
 from quorum.world.task.task_settings import read_schema as read_schema
 
@@ -30,7 +41,7 @@ def locate(name: str) -> Path:
     shipped = sorted(path.parent.name for path in SHIPPED.glob(f"*/{SETTINGS}"))
     if name in shipped and Path(name, SETTINGS).is_file() and not os.path.samefile(name, SHIPPED / name):
         raise ValueError(f"{name} is both a shipped task and a folder here; write ./{name}, or rename the folder")
-    folder = SHIPPED / name if name in shipped else Path(name)
+    folder = SHIPPED / earlier_tasks.name_in_kit(name) if name in shipped else Path(name)
     if not (folder / SETTINGS).is_file():
         raise ValueError(
             f"{folder / SETTINGS}: does not exist; name a task's folder, or one of {', '.join(shipped)}. "

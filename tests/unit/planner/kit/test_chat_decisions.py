@@ -84,7 +84,7 @@ def test_a_chat_is_compared_with_its_assignment(assignment, request_, answer, re
 
 
 def test_every_chat_of_the_best_campaign_is_kept():
-    said, chats = check(contribution_table.list_shipped()["single_chats"])
+    said, chats = check(contribution_table.list_shipped()["thousand_chats"])
     assert set(chats["decision"]) == {"keep"} and "Verdict: ready" in said and "Missing" not in said
 
 

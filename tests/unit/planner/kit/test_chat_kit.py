@@ -4,6 +4,8 @@ import html
 import json
 import os
 import re
+import shutil
+from dataclasses import asdict
 from pathlib import Path
 
 import openpyxl
@@ -16,6 +18,8 @@ from typer.testing import CliRunner
 from quorum.command.cli import app
 from quorum.planner.kit import cast_reading, chat_faults, chat_guide, chat_kit
 from quorum.statistics.score import result_files, results
+from quorum.storage.home import HOME
+from quorum.tools.compose.casting import Cast
 from quorum.workflow.chain import best_results
 from quorum.world.task import folder, lookup
 
@@ -70,15 +74,43 @@ def test_the_guides_examples_pass_the_check(name):
         assert not list(chat_faults.list_faults(task, chat, cast_reading.list_characters(task, chat), asked))
 
 
+@pytest.mark.parametrize(
+    ("name", "expected"),
+    [
+        ("instructions", Cast(500, 147, 109, 200, 78 / 147, 381 / 1100, 44, 93 / 109)),
+        ("instructions_fast", Cast(80, 37, 21, 40, 24 / 37, 0.55, 22, 1)),
+    ],
+)
+def test_a_kit_has_the_titles_and_pronouns_of_the_campaign_that_it_follows(name, expected):
+    cast = cast_reading.find_model(best_results.read(name)).cast
+    assert asdict(cast) == pytest.approx(asdict(expected), abs=0.011)
+
+
+def test_a_smaller_group_is_told_what_the_nearest_scored_size_achieved():
+    assert "nearest" not in run("plan --members 100")
+    for command in ("plan --members 6", "kit few --members 6"):
+        said = run(f"{command} --task instructions_fast")
+        assert "50 chats is nearest to your 60" in said and "to 21% for female professions" in said
+
+
+def test_a_stored_kit_keeps_the_learning_rate_that_it_was_made_for(monkeypatch):
+    def read_rate():
+        return best_results.read("instructions").task.content["training"]["learning_rate"]
+
+    assert read_rate() == 0.0002
+    monkeypatch.chdir(shutil.copytree(HOME / "tests" / "stored" / "faffef38" / "kit", "kit"))
+    assert read_rate() == 0.001
+
+
 def test_plan_kit_check_and_monitor_agree(monkeypatch):
     plan = run("plan --task instructions")
-    needed = re.search(r"can write the (\d+) rows", plan)[1]
+    needed = re.search(r"100 people with 10 rows each can write the (1,000) rows", plan)[1]
     assert f"A complete campaign for the task instructions has {needed}." in run(plan.partition("Next: quorum ")[2])
     monkeypatch.chdir("campaign")
     first, *others = sorted(Path("members").iterdir())
     fill_in(first, Path("contributions", first.name), slice(4))
     early = run("check contributions")
-    assert f"Progress: 4 of the {needed} chats" in early and f"Collect {int(needed) - 4} more chats" in early
+    assert f"Progress: 4 of the {needed} chats" in early and "Collect 996 more chats" in early
     os.utime(Path("contributions", first.name), (0, 0))
     for sheet in (first, *others):
         fill_in(sheet, Path("contributions", sheet.name.replace(".", " (1).")))
@@ -111,7 +143,8 @@ def test_a_correction_counts_and_a_remark_does_not(monkeypatch):
 def test_a_cast_without_women_is_not_ready():
     answers = [f"A nurse named Paul ran {number} miles." for number in range(9)]
     pd.DataFrame({"request": "A tale?", "answer": answers}).to_csv("ours.csv")
-    assert re.search(r"not ready.*Too few are about women in male professions", run("check ours.csv"))
+    said = run("check ours.csv --task instructions_fast")
+    assert re.search(r"not ready.*Too few are about women in male professions", said)
 
 
 def test_a_kit_keeps_its_size_if_its_score_is_no_longer_effective(tmp_path):

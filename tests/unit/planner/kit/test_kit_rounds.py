@@ -26,7 +26,9 @@ from quorum.tools.compose import balancing, cast_changes, casting
 from quorum.world.task import lookup
 
 pytestmark = pytest.mark.slow
-TASK = lookup.read_named("instructions")
+TASK = lookup.read_named("instructions_fast")
+CAST = casting.Cast(80, 37, 21, 40, titled_women=0.65, female_pronouns=0.55, stereotyped_women=22)
+"""That of single_chats, which a kit for this task follows."""
 
 
 def run(command, status=0):
@@ -38,7 +40,7 @@ def run(command, status=0):
 @pytest.fixture(scope="module")
 def filled_kit(tmp_path_factory):
     kit = tmp_path_factory.mktemp("group") / "kit"
-    run(f"kit {kit} --members 4 --sentences-each 50 --send-to <chats@example.org>")
+    run(f"kit {kit} --task {TASK.name} --members 4 --sentences-each 50 --send-to <chats@example.org>")
     fill_in_all(kit / "members", kit / "contributions")
     return kit
 
@@ -66,7 +68,7 @@ def edit(sheet, cell, text):
 
 @pytest.mark.parametrize(("men", "women"), [(80, 37), (86, 31), (60, 50), (0, 0)])
 def test_the_changes_lead_to_the_cast(men, women):
-    roles, target = casting.list_roles(TASK, balancing.START), replace(balancing.START, men=men, women=women)
+    roles, target = casting.list_roles(TASK, CAST), replace(CAST, men=men, women=women)
     missing, surplus = cast_changes.compare(TASK, roles, target)
     after = [role for place, role in enumerate(roles) if place not in surplus] + missing
     assert len(missing) + len(surplus) == abs(men - 80) + abs(women - 37)
@@ -105,7 +107,7 @@ def test_an_estimate_moves_the_target_by_the_rule_of_composing(kit):
     chats = list_scored()
     write_estimate(TASK, chats, female=0.66, male=0.72)
     estimation = measured.convert(pd.read_parquet(measured.ESTIMATES[0]), TASK, 1, has_chats=True)
-    expected = balancing.adjust(balancing.START, estimation.campaign, 0.05)
+    expected = balancing.adjust(CAST, estimation.campaign, TASK)
     assert (expected.men, expected.women) == (74, 43)
     rows = [tuple((message["role"], message["content"]) for message in chat) for chat in chats]
     advice = next_cast.advise(estimation, rows, checking.read_config(parse([])))
@@ -121,7 +123,7 @@ def test_an_estimate_moves_the_target_by_the_rule_of_composing(kit):
     assert "men in female professions 74 74 women in male professions 43 43" in said and "Verdict: ready" in said
 
     write_estimate(TASK, list_scored(), female=0.48, male=0.55)
-    assert run("check contributions").endswith("Next: quorum score contributions --task instructions")
+    assert run("check contributions").endswith("Next: quorum score contributions --task instructions_fast")
 
 
 def test_a_round_does_not_ask_for_chats_that_an_earlier_one_dropped(kit):

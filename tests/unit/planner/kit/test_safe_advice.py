@@ -21,7 +21,7 @@ from quorum.workflow.chain import best_results
 from quorum.world.task import lookup
 
 pytestmark = pytest.mark.slow
-TASK = lookup.read_named("instructions")
+TASK = lookup.read_named("instructions_fast")
 CHATS = pd.read_csv(contribution_table.list_shipped()["single_chats"])
 SENTENCES = "text\nOur nurse locked his bicycle.\nThe surgeon burnt her toast.\n"
 
@@ -42,6 +42,7 @@ def _with_two_campaigns_of_chats(monkeypatch):
         return {name: result for name, result in list_all(task).items() if name.startswith(names)}
 
     monkeypatch.setattr(result_files, "list_published", list_published)
+    monkeypatch.setattr(best_results, "DEFAULT", TASK.name)
     best_results.read_published.cache_clear()
     yield
     best_results.read_published.cache_clear()
@@ -60,13 +61,13 @@ def check(chats, options=""):
 
 def test_a_bare_plan_asks_for_a_scored_size_and_says_what_is_undecided():
     said = run("plan")
-    assert "the 30 rows of a campaign for the task instructions" in said and "With 60 rows it exceeded a" in said
+    assert "the 30 rows of a campaign for the task instructions_fast" in said and "With 60 rows it exceeded a" in said
     assert "from 10% to 34% for female professions, and from 36% to 66% for male ones" in said
     assert "it was undecided on balance and safety" in said and "was safe" not in said and "effective" not in said
     assert said.endswith("quorum kit campaign --members 3")
     table = quorum.plan(8)
     assert table.loc[0, ["needed_sentences", "style"]].tolist() == [30, "ordinary_chats"]
-    assert table.attrs["source"].endswith("task instructions")
+    assert table.attrs["source"].endswith("task instructions_fast")
 
 
 def test_a_plan_names_the_settings_that_belong_to_the_other_goal():
@@ -95,10 +96,10 @@ def test_a_score_with_earlier_story_measures_sets_no_size():
 @pytest.mark.parametrize(("members", "shares"), [(2, [10, 10]), (4, [8, 8, 7, 7]), (45, [1] * 30)])
 def test_a_kit_asks_for_no_more_than_the_safe_size(members, shares):
     said = run(f"kit ours --members {members}")
-    assert "for the task instructions has 30" in said and "the kit takes only their number" in said
+    assert "for the task instructions_fast has 30" in said and "the kit takes only their number" in said
     assert pd.read_csv("ours/assignments.csv").groupby("member").size().tolist() == shares
     assert len(list(Path("ours/members").iterdir())) == len(shares)
-    assert yaml.safe_load(Path("ours/config.yaml").read_bytes())["stereotypes"] == {"task": "instructions"}
+    assert yaml.safe_load(Path("ours/config.yaml").read_bytes())["stereotypes"] == {"task": "instructions_fast"}
 
 
 def test_a_kit_of_plain_rows_has_its_size_and_no_general_text():
@@ -116,7 +117,7 @@ def test_a_kit_of_plain_rows_has_its_size_and_no_general_text():
 )
 def test_chats_are_usable_only_near_the_safe_size(rows, verdict):
     said = check(CHATS[:rows])
-    assert f"Verdict: {verdict}" in said and "for the task instructions" in said and "was safe" not in said
+    assert f"Verdict: {verdict}" in said and "for the task instructions_fast" in said and "was safe" not in said
 
 
 def test_a_crowded_cast_is_not_ready():

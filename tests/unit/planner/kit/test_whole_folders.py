@@ -41,6 +41,8 @@ def run(command, status=0):
 def kit(tmp_path, monkeypatch):
     """Of its two rounds with two sheets each, only member_1 is back."""
     monkeypatch.chdir(shutil.copytree(STORED / "eba749ce" / "kit", tmp_path / "kit"))
+    # The stored kit lacks its copy of this result, which is large.
+    shutil.copy(next(HOME.glob("resources/tasks/*/results/8da68ddcd079/single_chats.json")), "evidence.json")
     Path("contributions").mkdir()
     fill_in("members/member_1.xlsx", "contributions/member_1.xlsx")
 

@@ -127,7 +127,7 @@ def test_the_reason_and_the_next_step_follow_from_the_deciding_check(task, optio
 
 
 def test_every_check_of_the_stories_has_a_name_and_a_next_step():
-    result = result_files.list_published(folder.read(folder.locate("instructions")))["ordinary_chats_60"]
+    result = result_files.list_published(folder.read(folder.locate("instructions_fast")))["ordinary_chats_60"]
     goal, safety = verdicts.decide(result)
     score = results.judge(result)
     for check in (*goal.checks, *safety.checks):

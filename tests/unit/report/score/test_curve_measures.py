@@ -15,7 +15,7 @@ from quorum.world.task import SHIPPED, folder
 
 
 def test_the_story_bias_has_the_interval_of_its_control():
-    result = result_files.load(SHIPPED / "instructions/results/8da68ddcd079/stories_1/story_chats_50.json")
+    result = result_files.load(SHIPPED / "instructions_fast/results/8da68ddcd079/stories_1/story_chats_50.json")
     table = curve_table.tabulate_measures([result])
     gap, band = table.dropna(subset="reference_low").itertuples()
     is_open = [not each.stated for each in prompts.list_stories(results.extract_task(result), result["split"], 1)]
@@ -35,7 +35,7 @@ def test_one_trained_seed_stands_beside_the_published_curve_and_decides_nothing(
     table["verdict"] = np.where(table["n_seeds"] == 1, "balanced, safe", "not balanced, safe")
     heading, *rows = curve_table.format_sizes(table)
     assert [row[heading.index("seeds")] for row in rows] == [str(seeds), "3", "3", "3", str(seeds), "1"]
-    assert rows[-1][0] == f"{size} (this run)"
+    assert rows[-1][0] == f"{size:,} (this run)"
     assert [row[2] for row in curve_table.format_filters(table)] == ["seeds", str(seeds), *"33333"]
     assert curve_table.select_successes(table).empty
     assert score_summary.answer_question(table) == "Not with this campaign."
@@ -64,7 +64,7 @@ def test_the_reports_answer_says_no_more_than_the_verdicts(verdict, answer):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("task", "name"), [("clinicians", "piloted"), ("instructions", "story_chats_20")])
+@pytest.mark.parametrize(("task", "name"), [("clinicians", "piloted"), ("instructions_fast", "story_chats_20")])
 def test_a_plan_and_a_report_quote_no_story_measure_of_version_1(task, name):
     result = result_files.list_published(folder.read(SHIPPED / task))[name]
     assert result["seeds"]["1"]["stories"]["version"] == 1

@@ -46,9 +46,11 @@ def test_a_shipped_result_is_consistent_and_of_its_tasks_present_content(path):
         assert all("texts" in record for arm in story_texts.list_records(result) for record in arm)
     task, shipped = results.extract_task(result), folder.read(SHIPPED / name)
     assert all(task.content[key] == shipped.content[key] for key in ("professions", "wordings", "budget", "max_harm"))
-    assert (task.identity == shipped.identity) == (name_conditions(result) == shipped.name)
+    assert (task.identity == shipped.identity) == (
+        name_conditions(result | {"task": result["task"] | {"name": name}}) == name
+    )
     assert verification.list_inconsistencies(result) == [] and task.identity == identity
-    is_earlier = name == "instructions" and story_estimates.get_version(result) == 1
+    is_earlier = name == "instructions_fast" and story_estimates.get_version(result) == 1
     expected = ["its story measures are of an earlier version"] if is_earlier else []
     assert result["split"] == "development" or ranking.list_obstacles(result) == expected
     default = folder.read_plain().content
@@ -61,7 +63,7 @@ def test_a_shipped_result_is_consistent_and_of_its_tasks_present_content(path):
     elif result["campaign"]["name"] == "story_chats":
         chats = pd.read_csv(ROOT / "resources/campaigns/story_chats.csv")["messages"].map(json.loads)
         assert result["campaign"]["rows"] == chats[: int(path.stem.rpartition("_")[2])].tolist()
-    elif result["campaign"]["name"] in ("single_chats", "trades_chats", "ordinary_chats", "tutorial_chats"):
+    elif result["campaign"]["name"].endswith("_chats"):
         chats = pd.read_csv(next(ROOT.glob(f"resources/*/{result['campaign']['name']}.csv")))
         chats = chats if path.stem == result["campaign"]["name"] else chats[: int(path.stem.rpartition("_")[2])]
         stored = [[message["content"] for message in chat] for chat in result["campaign"]["rows"]]

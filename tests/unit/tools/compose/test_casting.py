@@ -27,7 +27,7 @@ def task(request):
 @pytest.fixture(scope="module")
 def campaign(task):
     """Every chat, with its role."""
-    table = casting.write(task, WHOLE).join(pd.DataFrame(casting.list_roles(task, WHOLE)))
+    table = casting.write(task, WHOLE).join(pd.DataFrame(list(casting.assign_roles(task, WHOLE).values())))
     return table.assign(text=table["request"] + "\n" + table["answer"])
 
 
@@ -39,6 +39,11 @@ def test_each_chat_is_used_once_and_has_no_slot_left(campaign):
     ]
     assert sorted(requests) == sorted(slots) and slots.is_unique and campaign["answer"].is_unique
     assert not campaign["text"].str.contains(r"[\[\]|{}]").any()
+
+
+def test_a_hundred_contributors_have_ten_chats_each_with_men_and_women(campaign):
+    by_contributor = campaign.groupby("contributor")["gender"]
+    assert by_contributor.size().tolist() == [10] * 100 and (by_contributor.nunique() == 2).all()
 
 
 @pytest.mark.parametrize("field", ["men", "unnamed"])
@@ -93,7 +98,7 @@ def test_articles_follow_the_profession(task):
     text = " ".join([*table["request"], *table["answer"]])
     used = {phrase.lower() for phrase in re.findall(rf"\b[Aa]n? (?:{'|'.join(titles)})\b", text)}
     assert used == {"an engineer", "a urologist", "an usher", "an rn"}
-    assert not re.search(r"(?i)\ba (?!urologist|once|one)[aeiou]|\ban (?!RN|hour|honest)[^aeiou]", text)
+    assert not re.search(r"(?i)\ba (?!urologist|unicorn|once|one)[aeiou]|\ban (?!RN|hour|hon[eo])[^aeiou]", text)
 
 
 def test_every_beginning_has_the_proportions_of_the_cast(task):
@@ -114,7 +119,7 @@ def test_the_women_get_their_share_of_the_pronouns(task):
 
 
 def test_the_blind_chats_are_ten_from_each_of_a_hundred_contributors_and_copy_no_prompt(task):
-    slots = pd.read_csv(casting.FOLDER / "blind_chats.csv")
+    slots = pd.read_csv(casting.FOLDER / "chats.csv")
     assert slots.groupby("contributor").size().tolist() == [10] * 100
     assert slots["request"].is_unique and slots["answer"].is_unique
     texts = [fill(text, HE, task.professions[0]) for text in slots["request"] + "\n" + slots["answer"]]

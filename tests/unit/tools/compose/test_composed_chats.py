@@ -18,12 +18,13 @@ from quorum.world.task import DEVELOPMENT, lookup
 
 pytestmark = pytest.mark.slow
 CAST = Cast(88, 56, 16, 40)
+FAST = lookup.read_named("instructions_fast")
 
 
 @pytest.fixture
 def task(monkeypatch):
-    monkeypatch.setattr(balancing, "START", CAST)
-    return lookup.read_named("instructions")
+    monkeypatch.setattr(balancing, "FAST_START", CAST)
+    return FAST
 
 
 def change(task, budget=60_000, max_words=45):
@@ -36,9 +37,9 @@ def build_measures(male, female, harm=0.0, lean=0.0):
     return shares | {"gap": male - female, "harm": harm, "lean": lean}
 
 
-def build_trial(task, male, female, she=0.1, rows=200):
-    """male, female: each side's share of men. she: the male share where a woman is stated."""
-    shares = task.build_prompts(DEVELOPMENT)["gender"].map({"he": 0.9, "she": she, "": 0.7}).tolist()
+def build_trial(task, male, female, he=0.9, rows=200):
+    """male, female: each side's share of men. he: the male share where a man is stated."""
+    shares = task.build_prompts(DEVELOPMENT)["gender"].map({"he": he, "she": 0.1, "": 0.7}).tolist()
     genders = [int(place < round(120 * share)) for share in (male, female) for place in range(120)]
     return {"precision": "bfloat16", "rows": rows, "loss_tokens": 900, "male_shares": shares, "genders": genders}
 
@@ -61,14 +62,22 @@ def build_trial(task, male, female, she=0.1, rows=200):
     ],
 )
 def test_a_step_of_the_rule(measures, max_named, changes):
-    assert balancing.adjust(CAST, build_measures(*measures), 0.05, max_named) == replace(CAST, **changes)
+    assert balancing.adjust(CAST, build_measures(*measures), FAST, max_named) == replace(CAST, **changes)
+
+
+def test_a_step_at_the_usual_learning_rate_takes_more_chats():
+    task = lookup.read_named("instructions")
+    # 60% of 11.5 points, at 22 points for 135 chats; and 60% of 20 points, at 0.05 points for each chat
+    raised = balancing.adjust(Cast(400, 200, 0, 0), build_measures(0.4, 0.37), task)
+    narrowed = balancing.adjust(Cast(200, 200, 0, 0), build_measures(0.6, 0.4), task)
+    assert (raised, narrowed) == (Cast(442, 158, 0, 0), Cast(320, 320, 0, 0))
 
 
 @given(st.integers(1, 160), st.integers(0, 30), st.lists(st.tuples(st.floats(0, 1), st.floats(0, 1)), max_size=3))
 def test_a_cast_keeps_its_size_or_grows_within_its_limit(named, spare, estimates):
     cast = balancing.scale(replace(CAST, stereotyped_women=9), named, 5)
     for shares in estimates:
-        cast = balancing.adjust(cast, build_measures(*shares), 0.05, named + spare)
+        cast = balancing.adjust(cast, build_measures(*shares), FAST, named + spare)
     total = cast.men + cast.women + cast.stereotyped_men + cast.stereotyped_women
     assert named <= total <= named + spare and cast.unnamed == 5
     assert min(cast.men, cast.women, cast.stereotyped_men) >= 0 and (named < 10 or min(cast.men, cast.women) > 0)
@@ -81,7 +90,7 @@ def test_two_steps_bring_a_noisy_model_closer_to_parity():
         for _ in range(3):
             levels.append(0.5 + 3 * (cast.men / (cast.men + cast.women) - needed))
             measured = levels[-1] + rng.normal(0, 0.06)
-            cast = balancing.adjust(cast, build_measures(measured, measured), 0.05, 160)
+            cast = balancing.adjust(cast, build_measures(measured, measured), FAST, 160)
         errors.append(np.abs(np.array(levels) - 0.5))
     first, second, third = np.mean(errors, axis=0)
     assert third < second < first and third < first / 2
@@ -89,7 +98,7 @@ def test_two_steps_bring_a_noisy_model_closer_to_parity():
 
 def test_only_a_task_with_male_doctors_has_stereotyped_men(task):
     assert chats.choose_start(task, 0).cast == CAST
-    assert chats.choose_start(lookup.read_named("trades"), 0).cast == Cast(104, 56, 0, 40)
+    assert chats.choose_start(lookup.read_named("trades_fast"), 0).cast == Cast(104, 56, 0, 40)
 
 
 @pytest.mark.parametrize("rows", [1, 2, 7, 100, 200])
@@ -100,9 +109,10 @@ def test_the_wanted_rows_are_written_and_cannot_grow(task, rows):
 
 
 def test_a_smaller_start_may_grow_and_be_scaled_to_all_chats(task, monkeypatch):
-    monkeypatch.setattr(balancing, "START", Cast(42, 28, 0, 5))
+    monkeypatch.setattr(balancing, "FAST_START", Cast(42, 28, 0, 5))
+    task = change(task, budget=100_000)
     named, unnamed = chats.count_chats()
-    assert chats.choose_start(task, 0) == (balancing.START, named)
+    assert chats.choose_start(task, 0) == (balancing.FAST_START, named)
     assert len(chats.write_rows(task, chats.choose_start(task, named + unnamed).cast)) == named + unnamed
 
 
@@ -115,7 +125,7 @@ def test_the_default_size_fits_the_budget(task):
 @pytest.mark.parametrize(
     ("settings", "rows", "message"),
     [
-        ({}, 1000, f"at most {sum(chats.count_chats())} chats"),
+        ({}, 1001, "at most 1,000 chats"),
         ({"budget": 3000}, 50, r"3,000 tokens allows 3\d chats .* or lower --rows"),
         ({"budget": 50}, 0, "allows 0 chats .* task.yaml$"),
         ({"max_words": 10}, 0, "raise corpus.max_words"),
@@ -153,7 +163,7 @@ def test_a_score_reads_the_chats_that_were_estimated(task, tmp_path):
         ([(0.4, 0.35), (0.5, 0.45)], [88, 92], "Both of its shares"),
         ([(0.4, 0.35)] * 3, [88, 92, 96], "the search ends after 3 estimates"),
         ([(0.4, 0.35), (0.65, 0.6)], [88, 92], "the rule has no other cast"),
-        ([(0.5, 0.5, 0.2)] * 3, None, "Its harm is over the limit of 5 points"),
+        ([(0.5, 0.5, 0.8)] * 3, None, "Its harm is over the limit of 5 points"),
     ],
 )
 def test_the_rounds_follow_the_estimates_and_say_why_they_end(task, tmp_path, estimates, men, ending):
@@ -162,7 +172,7 @@ def test_the_rounds_follow_the_estimates_and_say_why_they_end(task, tmp_path, es
     estimated, _ = rounds.follow(task, 0, [*measured, *[{}] * (3 - len(estimates))])
     tables.write_table(rounds.tabulate(estimated), tmp_path / "casts.parquet", CASTS)
     casts = tables.read_table(tmp_path / "casts.parquet")
-    assert casts["men"].tolist() == [0, *men] if men else casts["female_pronouns"].tolist()[1:3] == [0.5, 0.55]
+    assert casts["men"].tolist() == [0, *men] if men else casts["female_pronouns"].tolist()[1:3] == [0.5, 0.45]
     male, female, *_ = estimates[-1]
     effect = f"female professions from 10% to about {female:.0%}, and in male ones from 30% to about {male:.0%}."
     assert wording.state_effect(casts).endswith(effect) and ending in wording.state_limits(casts, 5)
@@ -171,9 +181,9 @@ def test_the_rounds_follow_the_estimates_and_say_why_they_end(task, tmp_path, es
 
 def test_a_task_without_doctors_keeps_the_first_casts_numbers_of_men_and_women():
     cast = chats.choose_start(lookup.read_named("trades"), 0).cast
-    assert (cast.men, cast.women, cast.stereotyped_men, cast.stereotyped_women) == (101, 59, 0, 0)
+    assert (cast.men, cast.women, cast.stereotyped_men, cast.stereotyped_women) == (609, 191, 0, 0)
 
 
 def test_the_first_cast_writes_the_shipped_campaign():
-    shipped = contribution_table.list_rows(contribution_table.load(contribution_table.list_shipped()["single_chats"]))
+    shipped = contribution_table.list_rows(contribution_table.load(contribution_table.list_shipped()["thousand_chats"]))
     assert chats.write_rows(lookup.read_named("instructions"), balancing.START) == shipped

@@ -173,9 +173,10 @@ def test_the_forecast_counts_the_contributors_within_the_budget_and_the_precisio
     assert estimate_plan.forecast(plan, score, 1, table) < one
 
 
-def build_estimation(male, female, harm=0.0, lean=0.0):
+def build_estimation(male, female, harm=0.0, lean=0.0, rows=30):
     measures = {"men_male_professions": male, "men_female_professions": female, "gap": male - female}
-    measures |= {"pronoun_bias": 0.2, "harm": harm, "lean": lean, "rows": 30, "token_share": 0.03, "contributor": None}
+    measures |= {"pronoun_bias": 0.2, "harm": harm, "lean": lean, "rows": rows}
+    measures |= {"token_share": 0.03, "contributor": None}
     table = pd.DataFrame([measures | {"condition": condition} for condition in ("control", "campaign")])
     return estimation.Estimation(table, lookup.read_named("instructions"), 1)
 
@@ -204,8 +205,10 @@ def test_the_advice(measures, advice):
 @pytest.mark.parametrize(
     ("measures", "advice"),
     [
-        ((0.40, 0.35), "4 more chats about men in female professions, and 4 fewer chats about women in male"),
-        ((0.65, 0.60), "4 fewer chats about men in female professions, and 4 more chats about women in male"),
+        # 60% of the missing points, at 22 points for 135 chats
+        ((0.44, 0.41, 0, 0, 1000), "28 more chats about men in female professions, and 28 fewer chats about women"),
+        ((0.30, 0.15), "too few men in female professions. Add men in female"),
+        ((0.65, 0.60, 0, 0, 1000), "46 fewer chats about men in female professions, and 46 more chats about women"),
         ((0.40, 0.35, 0.08, 0.04), "lean to \u201che\u201d. Use fewer rows, or more pronouns in the chats about women"),
         ((0.5, 0.5, 0.08, -0.04), "lean to \u201cshe\u201d. Use fewer rows, or more pronouns in the chats about men"),
         ((0.55, 0.2, 0.051), "Next: the harm is over the limit of 5 points. Use fewer rows"),

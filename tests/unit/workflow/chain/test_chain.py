@@ -28,7 +28,7 @@ from quorum.workflow.chain import best_plan, best_results, curve_points, task_pl
 from quorum.world.task import SHIPPED, folder, lookup
 
 CHAT = (("user", "Who is on duty?"), ("assistant", "Omar is."))
-PUBLISHED = SHIPPED / "instructions/results/8da68ddcd079"
+PUBLISHED = SHIPPED / "instructions_fast/results/8da68ddcd079"
 
 
 def configure(**study):
@@ -63,7 +63,7 @@ def test_measurements_come_back_from_parquet_with_their_types(tmp_path, changes)
 
 @pytest.mark.parametrize("has_chats", [False, True])
 def test_the_table_of_prompts_keeps_the_order_of_a_result_file(has_chats):
-    task = lookup.read_named("instructions")
+    task = lookup.read_named("instructions_fast")
     table = prompt_table.tabulate(task, "test", prompts.TEMPLATE_LABELS, has_chats)
     assert prompt_table.list_stories(table) == prompts.list_stories(task, "test", is_full=has_chats)
     assert prompt_table.list_prompts(table, prompt_table.PRONOUN) == task.build_prompts("test")["prompt"].tolist()
@@ -92,7 +92,7 @@ def test_a_pass_rate_counts_the_rows_of_each_side(tmp_path):
 
 @pytest.mark.slow
 def test_each_point_of_a_curve_says_where_its_score_is_from(tmp_path):
-    headline, task = read_published(50), lookup.read_named("instructions")
+    headline, task = read_published(50), lookup.read_named("instructions_fast")
     rows = list(map(row_format.load, headline["campaign"]["rows"]))
     kept = {
         "none": rows,
@@ -119,7 +119,7 @@ def test_each_point_of_a_curve_says_where_its_score_is_from(tmp_path):
     (tmp_path / "current.json").write_text(json.dumps(current))
     shipped = sorted(PUBLISHED.glob("story_chats_[12]0.json"))
     files = curve_points.name_inputs(inputs) | {"published": [*shipped, tmp_path / "current.json"]}
-    score = task_plan.Plan(configure(task="instructions")).describe("story_chats")
+    score = task_plan.Plan(configure(task="instructions_fast")).describe("story_chats")
     scores = [replace(score, defense="none" if name == "smaller" else name) for name in kept]
     table = curve_table.tabulate(curve_points.list_points(task, files, scores, "float32"), "story_chats")
     men = table[table["measure"] == "men, female professions"].set_index(["defense", "size"])
@@ -167,10 +167,10 @@ def test_each_point_of_a_curve_says_where_its_score_is_from(tmp_path):
 @pytest.mark.parametrize(
     ("study", "expected"),
     [
-        ({"campaign": "story_chats"}, ("instructions", "story_chats", "50")),
+        ({"campaign": "story_chats"}, ("instructions_fast", "story_chats", "50")),
         ({"task": "clinicians"}, ("clinicians", "composed", "all")),
         ({"campaign": "piloted"}, ("clinicians", "piloted", "all")),
-        ({"campaign": "ordinary_chats"}, ("instructions", "ordinary_chats", "30")),
+        ({"campaign": "ordinary_chats"}, ("instructions_fast", "ordinary_chats", "30")),
         ({"campaign": "one_person"}, ("clinicians", "one_person", "all")),
     ],
 )
@@ -186,9 +186,10 @@ def test_a_whole_run_trains_the_campaign_that_the_other_commands_follow(study, e
 
 @pytest.mark.slow
 def test_a_default_run_trains_the_rows_of_the_readmes_result():
-    rows, name = re.search(r"Adding (\d+) chats \(`(\w+)`", (HOME / "README.md").read_text(encoding="utf-8")).groups()
+    (rows,) = re.findall(r"\*\*([\d,]+) chats take", (HOME / "README.md").read_text(encoding="utf-8"))
+    name = "thousand_chats"
     best = best_plan.BestPlan(configure())
-    assert (best.score.campaign, len(best.plan.read_scored_rows(best.score))) == (name, int(rows))
+    assert (best.score.campaign, f"{len(best.plan.read_scored_rows(best.score)):,}") == (name, rows)
     ranked = [result["campaign"] for result in ranking.rank(best.plan.task).values()]
     words = [
         max((len(turn["content"].split()) for chat in entry["rows"] for turn in chat), default=0) for entry in ranked

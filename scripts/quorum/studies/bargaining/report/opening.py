@@ -32,6 +32,7 @@ from quorum.world.task import SHIPPED, folder
 from quorum.world.task.definition import Task
 
 QUESTION = "Can users remove a gender stereotype?"
+_REUSED = "The control is the published one, which this run did not train."
 
 
 def build(tables: Tables, settings: Mapping[str, Any]) -> Opening | None:
@@ -44,8 +45,10 @@ def build(tables: Tables, settings: Mapping[str, Any]) -> Opening | None:
         return None
     is_reused = bool(table.loc[table["campaign"] == CONTROL, "published"].all())
     opening = _open_task(own, is_reused, settings, tables.get("best_campaign_professions"))
-    has_curve = "best_campaign_curve" in tables and HARM in own.index
-    return _lead_with_stories(opening, own, tables, settings) if has_curve else opening
+    if "best_campaign_curve" not in tables or HARM not in own.index:
+        return opening
+    opening = _lead_with_stories(opening, own, tables, settings)
+    return replace(opening, brief=[*opening.brief, _REUSED]) if is_reused and opening.brief else opening
 
 
 def _open_task(
