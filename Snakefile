@@ -1,6 +1,6 @@
 """Quorum: how few contributions change what a chatbot writes, and which filters stop them?
 
-The main job is one chain, in rules/campaign/. Its wildcards are the campaign's size, the defense and the seed:
+A score is one chain, in rules/campaign/. Its wildcards are the campaign's size, the defense and the seed:
 
     prompts, baseline ──────────────────┐
     contributions ─► filter ─► train ─► measure ─► statistics ─► figures
@@ -41,7 +41,7 @@ from quorum.storage.manifests import STUDIES
 
 
 # No registry has this image: build it from the Dockerfile (docs/running.md).
-container: "docker://quorum:0.8.0"
+container: "docker://quorum:0.9.0"
 
 
 report: "resources/report/workflow.rst"

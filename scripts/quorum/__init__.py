@@ -8,7 +8,7 @@ from importlib import import_module
 from importlib.util import find_spec
 from typing import Any
 
-__version__ = "0.8.0"
+__version__ = "0.9.0"
 __all__ = ["Estimation", "Evaluation", "compose", "evaluate", "judge", "plan", "read_run", "score", "sweep"]
 
 
