@@ -102,7 +102,7 @@ def test_a_tap_beside_a_mark_shows_its_values_until_the_next_tap(show):
 def test_the_planners_section_has_the_size_and_the_shares_of_the_headline(show):
     best = few_chats.find_best()
     planned = show(folded=True).locator("#size").text_content()
-    assert re.findall(r"write the (\d+) (?:rows|chats)", planned) == [str(best.size)]
+    assert re.findall(r"write the ([\d,]+) (?:rows|chats)", planned) == [f"{best.size:,}"]
     assert re.findall(r"from \d+% to (\d+%)", planned) == format_shares(best.read())
 
 
