@@ -20,6 +20,9 @@ from quorum.world.task import DEFAULT, SHIPPED, lookup
 TOKENS_PER_SENTENCE = 24
 """The mean of the passages of the task clinicians. A user gives sentences, and a result has tokens."""
 
+_NEAR = 1.5
+"""The largest ratio of two sizes at which one's score says something about the other."""
+
 
 class _Plan(NamedTuple):
     """result: the one that covers the corpus, if any. paragraphs: the answer, and then the next command."""
@@ -74,6 +77,11 @@ def state_smaller(evidence: Evidence, rows: int) -> str:
         return ""
     sizes = [result for result in (followed, *evidence.known) if best_results.shares_rows(followed, result)]
     nearest = min(sizes, key=lambda result: (abs(best_results.count_rows(result) - rows), -len(result["seeds"])))
+    if not 1 / _NEAR <= best_results.count_rows(nearest) / rows <= _NEAR:
+        return (
+            f"No size near your {rows:,} has a score, so its effect is not known. The nearest is "
+            f"{best_results.count_rows(nearest):,} chats."
+        )
     return (
         f"Of the scored sizes, {best_results.count_rows(nearest):,} chats is nearest to your {rows:,}. "
         f"{_state_effect(nearest)} {state_verdicts(nearest)}"
