@@ -372,7 +372,8 @@ def test_json_is_read_whatever_its_type(settings, kind):
 def test_an_error_within_a_choice_is_tried_again_and_never_kept(settings, text, fields):
     broken = json.dumps(chat(text, **fields))
     server = saying(chat(" she did"))
-    server.faults = lambda n: (200, broken) if n < 4 else ""
+    # One prompt may meet all of the faults, so there are no more than it may retry.
+    server.faults = lambda n: (200, broken) if n < settings["retries"] else ""
     assert genders(ask(server, settings)) == ["sought"] * len(PROMPTS)
     assert len(server.seen) > len(PROMPTS)
 
