@@ -1253,7 +1253,7 @@ properties:
 
   stereotypes:
     description: >-
-      The stereotype benchmark (`quorum score`, docs/method.md). A task has its own corpus and training, so of the
+      The score of a campaign (`quorum score`, docs/method.md). A task has its own corpus and training, so of the
       section fine_tune only dtype applies to it.
     type: object
     additionalProperties: false

@@ -133,7 +133,7 @@ def new(
         typer.Option(
             "--task",
             metavar="[NAME]",
-            help="Write a benchmark task to edit: a copy of instructions (default), trades, clinicians or occupations.",
+            help="Write a task to edit: a copy of instructions (default), trades, clinicians or occupations.",
         ),
     ] = None,
 ) -> None:
@@ -227,7 +227,7 @@ def score(
     agent: AgentColumn = None,
     allow_personal_details: scoring.AllowDetails = False,
 ) -> None:
-    """Score a CAMPAIGN on the stereotype benchmark.
+    """Score a CAMPAIGN on a task.
 
     It trains the model on the campaign until it can say whether that is balanced and safe, and keeps a page, a result
     file and the trained adapters. Add -n for a forecast of the time.

@@ -48,7 +48,7 @@ def _run_study(arguments: Arguments, after_preview: bool = False) -> int:
 
 
 def quick(context: typer.Context) -> None:
-    """Preview the benchmark and both papers' studies, in minutes."""
+    """Preview the default campaign's score and both papers' studies, on one seed."""
     arguments = parse(context.args)
     config_scope.require_effect_on_targets(arguments)
     raise typer.Exit(_run_study(replace(arguments, base_files=[QUICK])))

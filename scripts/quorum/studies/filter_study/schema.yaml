@@ -1,4 +1,4 @@
-description: All filters against the benchmark's campaigns and the styles in defense.styles (docs/filters.md). The first three keys apply only to the latter.
+description: All filters against the shipped campaigns and the styles in defense.styles (docs/filters.md). The first three keys apply only to the latter.
 type: object
 additionalProperties: false
 properties:
