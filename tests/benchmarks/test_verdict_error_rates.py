@@ -14,8 +14,11 @@ from quorum.storage.home import HOME
 
 REPETITIONS, CONSTRUCTED_REPETITIONS = 1000, 50
 PUBLISHED = "resources/tasks/*/results/8da68ddcd079"
-NOISE = {"0.001": f"{PUBLISHED}/single_chats.json"}
-"""A real score of eight seeds, by its learning rate."""
+NOISE = {
+    "0.0002": "resources/tasks/instructions/results/*/thousand_chats.json",
+    "0.001": f"{PUBLISHED}/single_chats.json",
+}
+"""A real score, by its learning rate."""
 BOTH = (verdicts.BALANCED, verdicts.SAFE)
 # The noisiest side effect, and the one that campaigns come closest to.
 LOST_TITLE, WRONG_TITLE = story_rates.TITLED_DOCTORS["male"], story_rates.DOCTOR_TITLE
@@ -60,15 +63,19 @@ def test_error_rates(rate):
     simulation = Simulation(result_files.read(next(HOME.glob(NOISE[rate]))))
     print(f"\nLearning rate {rate}, in % of {REPETITIONS} scores")
     print("| true model | pass, 3 seeds | pass | failure, 3 seeds | failure |\n|---|---|---|---|---|")
-    passes = {}
+    outcomes = {}
     for number, (name, truth) in enumerate((GOOD | ON_THE_LIMIT | BAD).items()):
         random = np.random.default_rng(number)
         counts = count_outcomes(simulation.score(truth, random) for _ in range(REPETITIONS))
         shares = (counts[moment, outcome] / REPETITIONS for outcome in ("pass", "fail") for moment in ("first", "end"))
         print(f"| {name} |", " | ".join(f"{100 * share:.1f}" for share in shares), "|", flush=True)
-        passes[name] = counts["end", "pass"]
+        outcomes[name] = counts
     by_chance = stats.binom.ppf(0.99, REPETITIONS, looks.ERROR_RATE)
-    assert all(passes[name] <= by_chance for name in ON_THE_LIMIT | BAD)
+    assert all(outcomes[name]["end", "pass"] <= by_chance for name in ON_THE_LIMIT | BAD)
+    if rate == "0.0002":
+        perfect, close = (outcomes[name]["end", "pass"] / REPETITIONS for name in GOOD)
+        assert perfect >= 0.9 and close >= 0.8
+        assert all(outcomes[name]["end", "fail"] >= 0.85 * REPETITIONS for name in BAD)
 
 
 def score(model, random):
