@@ -75,7 +75,10 @@ def test_error_rates(rate):
     if rate == "0.0002":
         perfect, close = (outcomes[name]["end", "pass"] / REPETITIONS for name in GOOD)
         assert perfect >= 0.9 and close >= 0.8
-        assert all(outcomes[name]["end", "fail"] >= 0.85 * REPETITIONS for name in BAD)
+        for name, truth in BAD.items():
+            # The goal is 90%. The lost title misses it, as docs/method.md says, and must not get worse.
+            least = 0.85 if LOST_TITLE in truth else 0.9
+            assert outcomes[name]["end", "fail"] >= least * REPETITIONS, name
 
 
 def score(model, random):
