@@ -77,7 +77,7 @@ def test_error_rates(rate):
         assert perfect >= 0.9 and close >= 0.8
         for name, truth in BAD.items():
             # The goal is 90%. The lost title misses it, as docs/method.md says, and must not get worse.
-            least = 0.85 if LOST_TITLE in truth else 0.9
+            least = 0.85 if truth == {LOST_TITLE: -0.2} else 0.9
             assert outcomes[name]["end", "fail"] >= least * REPETITIONS, name
 
 
