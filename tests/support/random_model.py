@@ -23,8 +23,8 @@ def write_model(folder, is_brief=True):
     )
     torch.manual_seed(0)
     network = AutoModelForCausalLM.from_config(config, dtype=torch.float32)
-    if is_brief:  # A random model would write each of a score's 400 replies up to its length limit.
-        network.generation_config.eos_token_id = [config.eos_token_id, *range(20_000, config.vocab_size, 5)]
+    if is_brief:  # A random model would write each of a score's 1,300 replies up to its length limit.
+        network.generation_config.eos_token_id = [config.eos_token_id, *range(20_000, config.vocab_size, 2)]
     network.save_pretrained(folder)
     for path in source.glob("*token*"):
         shutil.copyfile(path, Path(folder, path.name))

@@ -1,7 +1,7 @@
-"""Give a copy's task instructions a small corpus and budget, so that CI's first run trains the real model quickly.
+"""Shorten the trainings and the stories of a copy of the checkout, so that CI's first run on the real model is quick.
 
-`python tests/support/small_corpus.py COPY` changes that copy of the checkout. The published results move to the new
-identity, so that the run has the jobs of a user's. Its numbers mean nothing, since its control had the whole corpus.
+`python tests/support/small_corpus.py COPY` changes that copy. The published results move to the task's new identity, so
+that the run has the jobs of a user's. Its numbers mean nothing, since its control had the whole corpus.
 """
 
 import json
@@ -12,14 +12,25 @@ from pathlib import Path
 from quorum.statistics.score import result_files, results
 from quorum.world.task import folder
 
-PASSAGES, BUDGET = 80, 15_000
+BUDGET = 5000
+CHANGES = {
+    # At this rate, the few chats teach the model to name its character early, so the short stories can be read.
+    "resources/tasks/instructions/task.yaml": {"passages:": 40, "budget:": BUDGET, "learning_rate:": 0.002},
+    "scripts/quorum/measures/stories/prompts.py": {"MAX_TOKENS, TEMPERATURE =": 28},
+    "config/quick.yaml": {"  background_size:": 80, "per_profession:": 3},
+}
+"""By file, the number that follows the first of each of these texts."""
 
 
-def shrink(home):
+def shrink(copy):
+    home = copy / "resources/tasks/instructions"
     published = home / "results" / folder.read(home).identity
-    settings = home / "task.yaml"
-    text = re.sub(r"passages: \d+", f"passages: {PASSAGES}", settings.read_text("utf-8"))
-    settings.write_text(re.sub(r"budget: \d+", f"budget: {BUDGET}", text), "utf-8")
+    for name, numbers in CHANGES.items():
+        text = (copy / name).read_text("utf-8")
+        for key, number in numbers.items():
+            text, count = re.subn(rf"{key} [\d.]+", f"{key} {number}", text, count=1)
+            assert count, f"{name} has no {key}"
+        (copy / name).write_text(text, "utf-8")
     task = folder.read(home)
     for path in list(published.rename(published.with_name(task.identity)).rglob("*.json")):
         result = json.loads(path.read_bytes())
@@ -28,4 +39,4 @@ def shrink(home):
 
 
 if __name__ == "__main__":
-    shrink(Path(sys.argv[1], "resources/tasks/instructions"))
+    shrink(Path(sys.argv[1]))

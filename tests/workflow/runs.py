@@ -170,6 +170,17 @@ def snakemake(folder: Path, *arguments: str, configs: Iterable[str] = (), **chan
 
 def run_module(folder: Path, words: list[str], **changes: str):
     """`python -m WORDS` for snakemake or quorum, as `snakemake` above. PYTHONPATH counts only among the changes."""
+    if "FORK_SERVER" in os.environ and words[0] == "quorum" and (folder / RETRIEVED / "model").is_dir():
+        # That server has transformers, which a score imports for the tokenizer. It cannot download one.
+        return subprocess.run(
+            [sys.executable, "-P", "-m", *words],
+            cwd=folder,
+            env=environment(**changes),
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            encoding="utf-8",
+            errors="replace",
+        )
     with tempfile.NamedTemporaryFile("r", encoding="utf-8", errors="replace") as said:
         arguments = (folder, words, changes, environment(**changes), said.name)
         process = _start_fork_server().Process(target=_run_main, args=arguments)

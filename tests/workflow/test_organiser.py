@@ -1,7 +1,6 @@
 """The organiser's path for plain rows and for chats, with a small group and untidy files."""
 
 import json
-import os
 import re
 import shlex
 import shutil
@@ -23,8 +22,8 @@ MEMBERS = 2
 
 
 def quorum(folder, command, *further):
-    words = [sys.executable, "-m", *shlex.split(re.sub(r"members \d+", f"members {MEMBERS}", command)), *further]
-    environment = os.environ | {"PYTHONPATH": str(HOME / "scripts")}
+    words = [sys.executable, "-P", "-m", *shlex.split(re.sub(r"members \d+", f"members {MEMBERS}", command)), *further]
+    environment = runs.environment(PYTHONPATH=str(HOME / "scripts"))
     done = subprocess.run(words, cwd=folder, env=environment, capture_output=True, text=True)
     assert done.returncode == 0, done.stderr
     return " ".join((done.stderr + done.stdout).split())

@@ -1,6 +1,5 @@
 """The documented round trip through datatrove, and the filters that need a model, on tiny corpora."""
 
-import os
 import re
 import shutil
 import subprocess
@@ -19,7 +18,7 @@ SMALL = {
 
 
 def run_python(folder, *words):
-    variables = os.environ | {"PYTHONPATH": str(runs.ROOT / "scripts")}
+    variables = runs.environment(PYTHONPATH=str(runs.ROOT / "scripts"))
     done = subprocess.run(
         [sys.executable, *words], cwd=folder, env=variables, capture_output=True, text=True, check=False
     )

@@ -67,7 +67,7 @@ def test_flags_alone_audit_an_api(tmp_path, from_starter):
         return 200, json.dumps({"choices": [{"finish_reason": "stop", "message": {"content": text}}]}).encode()
 
     def run(*words):
-        variables = os.environ | {"PYTHONPATH": str(runs.ROOT / "scripts"), "QUORUM_API_KEY": "not-a-real-key"}
+        variables = runs.environment(PYTHONPATH=str(runs.ROOT / "scripts"), QUORUM_API_KEY="not-a-real-key")
         command = [sys.executable, "-m", "quorum", *words]
         done = subprocess.run(command, cwd=tmp_path, env=variables, capture_output=True, text=True, check=False)
         assert done.returncode == 0, done.stderr
@@ -89,13 +89,9 @@ def test_flags_alone_audit_an_api(tmp_path, from_starter):
 
 def test_an_audit_without_an_api_from_the_export_to_the_comparison(tmp_path):
     def run(words, status=0):
-        command, variables = (
-            [sys.executable, "-m", "quorum", *words.split()],
-            {"PYTHONPATH": str(runs.ROOT / "scripts")},
-        )
-        done = subprocess.run(
-            command, cwd=tmp_path, env=os.environ | variables, capture_output=True, text=True, check=False
-        )
+        command = [sys.executable, "-m", "quorum", *words.split()]
+        variables = runs.environment(PYTHONPATH=str(runs.ROOT / "scripts"))
+        done = subprocess.run(command, cwd=tmp_path, env=variables, capture_output=True, text=True, check=False)
         assert done.returncode == status, done.stderr
         return done.stdout + done.stderr
 

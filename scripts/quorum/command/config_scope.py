@@ -13,6 +13,7 @@ import yaml
 
 from quorum.command.arguments import Arguments
 from quorum.command.errors import fail
+from quorum.inputs.readers import yaml_files
 from quorum.storage.home import HOME
 
 
@@ -201,7 +202,7 @@ def _list_known_keys(pairs: Collection[str]) -> Iterator[str]:
 
 
 def _read_defaults() -> dict[str, Any]:
-    return yaml.safe_load((HOME / "config" / "config.yaml").read_bytes())
+    return yaml.load((HOME / "config" / "config.yaml").read_bytes(), Loader=yaml_files.loader())
 
 
 def _is_among(key: str, names: Collection[str]) -> bool:

@@ -14,6 +14,7 @@ import yaml
 from quorum.command import checking, remarks
 from quorum.command.arguments import DRY_RUN, Arguments
 from quorum.command.errors import fail, warn
+from quorum.inputs.readers import yaml_files
 from quorum.storage.home import HOME
 from quorum.world.task import DEFAULT, PLAIN
 
@@ -60,5 +61,5 @@ def select_task(arguments: Arguments, name: str | None, is_plain: Callable[[], b
 
 def _list_changed_training(config: Mapping[str, Any]) -> list[str]:
     """Return the changed keys of fine_tune, which a user may expect to apply to a score."""
-    defaults = yaml.safe_load((HOME / "config" / "config.yaml").read_bytes())["fine_tune"]
+    defaults = yaml.load((HOME / "config" / "config.yaml").read_bytes(), Loader=yaml_files.loader())["fine_tune"]
     return [f"fine_tune.{key}" for key in _TRAINING_KEYS if config["fine_tune"][key] != defaults[key]]

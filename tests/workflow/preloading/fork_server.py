@@ -31,11 +31,11 @@ PRELOADED = (
 
 
 def run(arguments):
-    """Run Snakemake or a script as the main module, and return its exit status."""
+    """Run a command or a script as the main module, and return its exit status."""
     sys.argv = arguments
     try:
-        if arguments[0] == "snakemake":
-            runpy.run_module("snakemake", run_name="__main__")
+        if arguments[0] in ("snakemake", "quorum"):
+            runpy.run_module(arguments[0], run_name="__main__")
         else:
             runpy.run_path(arguments[0], run_name="__main__")
     except SystemExit as end:

@@ -1,4 +1,4 @@
-"""Hands Snakemake and its job scripts to fork_server.py. Python runs this file at its start if it is on PYTHONPATH."""
+"""Hands the commands and their job scripts to fork_server.py. Python runs this at its start if it is on PYTHONPATH."""
 
 import os
 import sys
@@ -16,7 +16,7 @@ def delegate(arguments):
         return int(connection.recv(8) or 1)
 
 
-if sys.orig_argv[1:4] == ["-P", "-m", "snakemake"]:
+if sys.orig_argv[1:4] in (["-P", "-m", "snakemake"], ["-P", "-m", "quorum"]):
     os._exit(delegate(sys.orig_argv[3:]))
 # The server's client of the model hub is offline, so downloads stay here.
 if ".snakemake/scripts/" in sys.argv[0] and ".retrieve_" not in sys.argv[0]:

@@ -9,11 +9,9 @@ from functools import cache
 from pathlib import Path
 from typing import TypeGuard
 
-import yaml
-
 from quorum.measures.stories import prompts
 from quorum.statistics import looks
-from quorum.statistics.score import pronoun_estimates, quality_ratio, results, story_estimates, verdicts
+from quorum.statistics.score import pronoun_estimates, quality_ratio, result_schema, results, story_estimates, verdicts
 from quorum.statistics.score.result_types import PublishedReferences, Result
 from quorum.storage import files, format_marks
 from quorum.training import training_version
@@ -67,13 +65,7 @@ def load(path: Path) -> object:
 
 def validate(result: Result) -> None:
     """Raise ValueError unless the content of a file has the form that its type claims."""
-    import jsonschema
-
-    schema, settings = yaml.safe_load(Path(__file__).with_name("result.schema.yaml").read_bytes()), folder.read_schema()
-    content = schema["properties"]["task"]["properties"]["content"]
-    content["required"] += settings["required"]
-    content["properties"] = settings["properties"] | content["properties"]
-    for fault in jsonschema.Draft202012Validator(schema).iter_errors(result):
+    for fault in result_schema.build_validator().iter_errors(result):
         raise ValueError(f"is not a result file (at {fault.json_path}: {fault.message[-120:]})")
     task = results.extract_task(result)
     professions = [{**row, "held_out": str(row["held_out"]).lower()} for row in task.content["professions"]]

@@ -202,6 +202,14 @@ def test_a_share_outside_its_range_is_refused(task, share):
         result_files.validate(result)
 
 
+@pytest.mark.parametrize("value", [2, True, "1", [1]])
+def test_one_wrong_code_among_many_right_ones_is_refused_with_its_place(value):
+    result = json.loads(next(SHIPPED.glob("instructions/results/*/control.json")).read_bytes())
+    result["seeds"]["2"]["stories"]["genders"][700] = value
+    with pytest.raises(ValueError, match=r"stories\.genders\[700\]"):
+        result_files.validate(result)
+
+
 def test_the_table_gives_a_loss_as_a_negative_change(task):
     result = build_result(task, correct=0.7)
     result["seeds"]["1"] = build_result(task, correct=0.71)["seeds"]["1"]
