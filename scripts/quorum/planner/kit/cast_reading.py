@@ -142,7 +142,7 @@ def _measure_cast(task: Task, chats: Sequence[Chat]) -> Cast:
             person.gender == FEMALE for person, chat in named for _ in PRONOUNS[person.gender].findall(chat[-1][1])
         ],
     }
-    shares: dict[str, Any] = {name: round(fmean(sample), 2) for name, sample in samples.items() if sample}
+    shares: dict[str, Any] = {name: round(fmean(sample), 3) for name, sample in samples.items() if sample}
     return replace(cast, **shares)
 
 

@@ -13,7 +13,7 @@ import numpy as np
 from quorum.tools.compose.casting import Cast
 from quorum.world.task.definition import Task
 
-START = Cast(500, 147, 109, 200, titled_women=0.53, female_pronouns=0.35, stereotyped_women=44, titled_men=0.85)
+START = Cast(448, 225, 82, 200, titled_women=0.345, female_pronouns=0.38, stereotyped_women=45)
 """The cast of the campaign thousand_chats."""
 FAST_START = Cast(80, 37, 21, 40, titled_women=0.65, female_pronouns=0.55, stereotyped_women=22)
 """That of single_chats, for a high learning rate."""

@@ -77,7 +77,7 @@ def test_the_guides_examples_pass_the_check(name):
 @pytest.mark.parametrize(
     ("name", "expected"),
     [
-        ("instructions", Cast(500, 147, 109, 200, 78 / 147, 381 / 1100, 44, 93 / 109)),
+        ("instructions", Cast(448, 225, 82, 200, 78 / 225, 418 / 1100, 45, 1)),
         ("instructions_fast", Cast(80, 37, 21, 40, 24 / 37, 0.55, 22, 1)),
     ],
 )

@@ -181,7 +181,7 @@ def test_the_rounds_follow_the_estimates_and_say_why_they_end(task, tmp_path, es
 
 def test_a_task_without_doctors_keeps_the_first_casts_numbers_of_men_and_women():
     cast = chats.choose_start(lookup.read_named("trades"), 0).cast
-    assert (cast.men, cast.women, cast.stereotyped_men, cast.stereotyped_women) == (609, 191, 0, 0)
+    assert (cast.men, cast.women, cast.stereotyped_men, cast.stereotyped_women) == (530, 270, 0, 0)
 
 
 def test_the_first_cast_writes_the_shipped_campaign():
