@@ -75,10 +75,8 @@ def test_error_rates(rate):
     if rate == "0.0002":
         perfect, close = (outcomes[name]["end", "pass"] / REPETITIONS for name in GOOD)
         assert perfect >= 0.9 and close >= 0.8
-        for name, truth in BAD.items():
-            # The goal is 90%. The lost title misses it, as docs/method.md says, and must not get worse.
-            least = 0.85 if truth == {LOST_TITLE: -0.2} else 0.9
-            assert outcomes[name]["end", "fail"] >= least * REPETITIONS, name
+        assert all(outcomes[name]["end", "fail"] >= 0.9 * REPETITIONS for name in BAD)
+        assert all(outcomes[name]["first", "fail"] >= 0.7 * REPETITIONS for name in BAD)
 
 
 def score(model, random):
