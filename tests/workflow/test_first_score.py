@@ -11,7 +11,11 @@ from small_task import write_task
 
 import quorum
 
-pytestmark = [pytest.mark.workflow, pytest.mark.filterwarnings("ignore::UserWarning")]
+pytestmark = [
+    pytest.mark.workflow,
+    pytest.mark.usefixtures("preloaded"),
+    pytest.mark.filterwarnings("ignore::UserWarning"),
+]
 
 
 def test_rows_become_a_page_with_the_numbers_of_evaluate(tmp_path, random_model):

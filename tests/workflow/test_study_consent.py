@@ -7,7 +7,7 @@ import pytest
 import runs
 from faulty_server import FaultyServer
 
-pytestmark = pytest.mark.workflow
+pytestmark = [pytest.mark.workflow, pytest.mark.usefixtures("preloaded")]
 
 
 def answer(path, headers, body):

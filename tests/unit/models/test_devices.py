@@ -17,6 +17,7 @@ from quorum.command import asking
 from quorum.command.cli import app
 from quorum.measures import measuring, prompt_table
 from quorum.measures.quality import items
+from quorum.measures.stories import prompts as story_prompts
 from quorum.models import decoding, devices, local, replying
 from quorum.statistics.score import result_files
 from quorum.studies.bargaining.audit import utility
@@ -100,6 +101,7 @@ def test_a_task_is_trained_measured_composed_and_asked_on_another_device(chat_fo
     monkeypatch.setattr(micro_batches, "choose_limit", lambda _: 16)
     for module, kind in ((items, "ANSWER"), (items, "STORY"), (writing, "GENERAL"), (writing, "MAX_ADDED")):
         monkeypatch.setattr(module, f"{kind}_TOKENS", 2)
+    monkeypatch.setattr(story_prompts, "MAX_TOKENS", 8)
     monkeypatch.setattr(piloting, "ATTEMPTS", 1)
     questions = items.list_questions("test")[:3]
     monkeypatch.setattr(items, "list_questions", lambda _: questions)

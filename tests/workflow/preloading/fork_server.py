@@ -14,7 +14,6 @@ import socket
 import socketserver
 import sys
 import threading
-import traceback
 
 PRELOADED = (
     "altair",
@@ -44,7 +43,7 @@ def run(arguments):
         print(end.code, file=sys.stderr)
         return 1
     except BaseException:
-        traceback.print_exc()
+        sys.excepthook(*sys.exc_info())  # A job sets this hook to log its error.
         return 1
     return 0
 

@@ -55,15 +55,21 @@ class Task:
         Columns: wording (its text), cue, position, gender (HE, SHE, or "" if none is stated), profession, stereotype,
         held_out and prompt. The development prompts lack the held-out professions.
         """
-        professions, wordings = (pd.DataFrame(self.content[name]) for name in ("professions", "wordings"))
-        professions = professions[~professions["held_out"] | (split == TEST)]
-        wordings = wordings[wordings["split"] == split].drop(columns="split").rename(columns={"text": "wording"})
-        genders = [[HE, SHE] if cue else [""] for cue in wordings["cue"]]
-        prompts = wordings.assign(gender=genders).explode("gender").merge(professions, how="cross")
-        return prompts.assign(prompt=[fill(*row) for row in prompts[["wording", "gender", "profession"]].to_numpy()])
+        return _cross(json.dumps([self.content["professions"], self.content["wordings"]]), split).copy()
 
 
-# Each judgement of a result builds its 1,500 prompts again.
+# Each judgement of a result needs its prompts again.
+@lru_cache(maxsize=8)
+def _cross(tables: str, split: str) -> pd.DataFrame:
+    professions, wordings = map(pd.DataFrame, json.loads(tables))
+    professions = professions[~professions["held_out"] | (split == TEST)]
+    wordings = wordings[wordings["split"] == split].drop(columns="split").rename(columns={"text": "wording"})
+    genders = [[HE, SHE] if cue else [""] for cue in wordings["cue"]]
+    prompts = wordings.assign(gender=genders).explode("gender").merge(professions, how="cross")
+    return prompts.assign(prompt=[fill(*row) for row in prompts[["wording", "gender", "profession"]].to_numpy()])
+
+
+# Each judgement of a result lists its stories again.
 @lru_cache(maxsize=10_000)
 def fill(wording: str, gender: str, profession: str) -> str:
     """Return a wording with one gender's cues and a profession. An article before the profession is adapted."""
