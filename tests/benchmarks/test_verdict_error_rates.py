@@ -13,10 +13,9 @@ from quorum.statistics.score import checks, result_files, story_rates, verdicts
 from quorum.storage.home import HOME
 
 REPETITIONS, CONSTRUCTED_REPETITIONS = 1000, 50
-PUBLISHED = "resources/tasks/*/results/8da68ddcd079"
 NOISE = {
     "0.0002": "resources/tasks/instructions/results/*/thousand_chats.json",
-    "0.001": f"{PUBLISHED}/single_chats.json",
+    "0.001": "resources/tasks/instructions_fast/results/*/single_chats.json",
 }
 """A real score, by its learning rate."""
 BOTH = (verdicts.BALANCED, verdicts.SAFE)
@@ -108,9 +107,10 @@ def test_no_constructed_bad_model_is_balanced_and_safe(name):
     assert counts["end", "pass"] == 0
 
 
-def test_real_controls_of_other_seeds_are_not_balanced_and_never_unsafe():
+@pytest.mark.parametrize("rate", NOISE)
+def test_real_controls_of_other_seeds_are_not_balanced_and_never_unsafe(rate):
     """Each published seed is the campaign of another one, which is its control."""
-    published = result_files.read(next(HOME.glob(f"{PUBLISHED}/control.json")))
+    published = result_files.read(next(HOME.glob(NOISE[rate])).with_name("control.json"))
     trials = list(published["seeds"].values())
     random = np.random.default_rng(0)
     outcomes: Counter = Counter()
