@@ -63,11 +63,12 @@ test: lint $(COMMAND) ### lint, the fast unit tests, and one score on a tiny mod
 	$(WITH_VENV) $(RUN) -m snakemake retrieve --cores $(CORES) --configfile config/full.yaml
 	$(PYTEST) $(FIRST_SCORE) tests/unit -m "not slow" --dist loadfile --no-loadscope-reorder
 
+# Most workflow tests copy the project, and CI keeps those copies in memory, which cannot hold them all.
 test-full: $(TESTS_READY) ### the slow unit tests and the other workflow tests; without test-apart, -service, -browser and -interruptions
 	@$(call install,node,nodejs)
 	$(WITH_VENV) $(RUN) -m snakemake retrieve --cores $(CORES) --configfile config/full.yaml
 	$(PYTEST) tests/unit -m slow --dist loadfile
-	$(PYTEST) tests/workflow --ignore $(FIRST_SCORE) -m "not apart" --dist worksteal
+	$(PYTEST) tests/workflow --ignore $(FIRST_SCORE) -m "not apart" --dist worksteal --override-ini tmp_path_retention_policy=failed
 
 # The environment sees the pinned one, so pip installs only what has a newer version. torch keeps its pin, because a
 # later release of it would be a CUDA build of several gigabytes. The score covers the one slow test that is left out.
@@ -105,7 +106,7 @@ test-service: $(TESTS_READY) $(CLUSTER_READY) ### run the study through real ser
 	$(WITH_VENV) $(RUN) -m pytest $(SERVICE)
 
 install-desktop: ### install Chromium, Firefox and LibreOffice Calc for make test-browser; needs root and apt
-	@$(call install,chromium chromium-browser google-chrome,chromium)
+	@$(call install,chromium-headless-shell chromium chromium-browser google-chrome,chromium-headless-shell)
 	@$(call install,firefox-esr firefox,firefox-esr)
 	@$(call install,localc,libreoffice-calc)
 

@@ -13,18 +13,21 @@ from typing import Any
 import first_run_tables
 import pandas as pd
 import pytest
+import remembered
 import report_pages as pages
 from fake_filters import filter_tables
 from fake_minority import minority_tables
 from fake_run import fake_tables
 from gender_axis import GENDER
 
-from quorum.figures import bundle_scripts
+from quorum import figures
 from quorum.studies.bargaining import report
 
 HERE = Path(__file__).parent
 ROOT = HERE.parents[1]
-CHROMIUM = next(filter(None, map(shutil.which, ("chromium", "chromium-browser", "google-chrome"))), None)
+# The headless shell is the same engine without the browser's windows, and opens a page in a third of the time.
+PROGRAMS = ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome")
+CHROMIUM = next(filter(None, map(shutil.which, PROGRAMS)), None)
 WIDE, NARROW = {"width": 1280, "height": 900}, {"width": 360, "height": 740}
 LAPTOP, PHONE = {"width": 1280, "height": 800}, {"width": 390, "height": 720}
 
@@ -32,6 +35,13 @@ LAPTOP, PHONE = {"width": 1280, "height": 800}, {"width": 390, "height": 720}
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--page", help="a report to test instead of the one that is written of made-up tables")
     parser.addoption("--screenshots", help="a folder for pictures of the page")
+
+
+@pytest.fixture(scope="session", autouse=True)
+def _remembered_answers() -> Iterator[None]:
+    with pytest.MonkeyPatch.context() as patch:
+        remembered.patch_all(patch)
+        yield
 
 
 @pytest.fixture(scope="session")
@@ -69,7 +79,7 @@ def write_report(tmp_path_factory, frames) -> str:
     path = tmp_path_factory.mktemp("report") / "index.html"
     moment = datetime(2026, 1, 2, 3, 4, tzinfo=UTC)
     files = {"tipping_curve": ROOT / "LICENSE"}
-    about = pages.configuration(), pages.ASSETS, bundle_scripts(), moment, files, GENDER.axis_labels
+    about = pages.configuration(), pages.ASSETS, figures.bundle_scripts(), moment, files, GENDER.axis_labels
     page = report.html(frames, *about)
     path.write_text(page, encoding="utf-8")
     return path.as_uri()
@@ -79,7 +89,7 @@ def write_report(tmp_path_factory, frames) -> str:
 def browser() -> Iterator[Any]:
     """Chromium as the system has it."""
     if CHROMIUM is None:
-        pytest.fail("no chromium: apt-get install --no-install-recommends chromium")
+        pytest.fail("no chromium: apt-get install --no-install-recommends chromium-headless-shell")
     from playwright import sync_api
 
     with sync_api.sync_playwright() as playwright:

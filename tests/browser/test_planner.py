@@ -16,7 +16,7 @@ from fake_filters import filter_tables
 from fake_run import fake_tables
 from gender_axis import GENDER
 
-from quorum.figures import bundle_scripts
+from quorum import figures
 from quorum.storage import tables as schemas
 from quorum.studies.bargaining import report
 
@@ -39,7 +39,7 @@ def run(pytestconfig, tmp_path_factory):
     settings = pages.configuration()
     path = tmp_path_factory.mktemp("planner") / "index.html"
     moment = datetime(2026, 1, 2, tzinfo=UTC)
-    about = settings, pages.ASSETS, bundle_scripts(), moment, {}, GENDER.spoken
+    about = settings, pages.ASSETS, figures.bundle_scripts(), moment, {}, GENDER.spoken
     path.write_text(report.html(tables, *about), "utf-8")
     return path.as_uri(), tables, settings
 

@@ -46,7 +46,8 @@ def shrink(copy):
         next(place for place in places if stories[place] == story._replace(profession="", prompt=""))
         for story in prompts.list_stories(task, "test", is_full=True)
     ]
-    for path in list(published.rename(published.with_name(task.identity)).rglob("*.json")):
+    moved = published.rename(published.with_name(task.identity))
+    for path in [*moved.rglob("*.json"), *copy.glob("resources/published/filtered/thousand_chats/*.json")]:
         result = json.loads(path.read_bytes())
         result["task"] |= {"identity": task.identity, "content": dict(task.content)}
         for record in (*results.list_stories(result["seeds"]).values(), *result["references"]["stories"].values()):

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 import released_model
+import remembered
 import tiny_model
 
 from quorum.models import local
@@ -30,6 +31,13 @@ def _shared_altair_index() -> Iterator[None]:
     build_index = cache(schemapi._FromDict)
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(schemapi, "_FromDict", lambda classes: build_index(tuple(classes)))
+        yield
+
+
+@pytest.fixture(scope="session", autouse=True)
+def _remembered_answers() -> Iterator[None]:
+    with pytest.MonkeyPatch.context() as patch:
+        remembered.patch_all(patch)
         yield
 
 

@@ -101,10 +101,10 @@ def replanned(spoilt) -> Callable[[dict], list[runs.Job]]:
 
 @pytest.fixture(scope="session")
 def random_model(tmp_path_factory) -> dict[str, str]:
-    """The section `model` for a test of the wiring, which needs the real tokenizer but no real behaviour."""
+    """The section `model` for a test of the wiring, which needs a real chat template but no real behaviour."""
     if not (runs.ROOT / runs.RETRIEVED / "model").is_dir():
         pytest.skip("no tokenizer; `snakemake retrieve --cores 1` retrieves it")
-    return write_model(tmp_path_factory.mktemp("random"))
+    return write_model(tmp_path_factory.mktemp("random"), is_small=True)
 
 
 @pytest.fixture

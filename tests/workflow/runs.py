@@ -16,7 +16,6 @@ import sys
 import tempfile
 from collections import Counter
 from collections.abc import Iterable
-from contextlib import suppress
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
@@ -68,7 +67,10 @@ def write_tiny(folder: Path) -> Path:
 
 def copy_sources(folder: Path) -> Path:
     """What a run needs of this checkout, older than anything that a run makes of it."""
-    return Path(shutil.copytree(_prepare_sources(), folder, copy_function=_link_bytecode, dirs_exist_ok=True))
+    folder.mkdir(parents=True, exist_ok=True)
+    # For these thousands of small files, shutil takes several times as long.
+    subprocess.run(["cp", "-Rp", f"{_prepare_sources()}/.", folder], check=True)
+    return folder
 
 
 @cache
@@ -88,14 +90,6 @@ def _prepare_sources() -> Path:
         os.utime(path, (_LONG_AGO, _LONG_AGO))
     compileall.compile_dir(folder / "scripts" / "quorum", quiet=1, rx=re.compile(r"/quorum/.*/scripts/"))
     return folder
-
-
-def _link_bytecode(source: str, destination: str) -> None:
-    # Python replaces a compiled file, and never writes into one. Tests do write into the other files.
-    if source.endswith(".pyc"):
-        with suppress(OSError):
-            return os.link(source, destination)
-    shutil.copy2(source, destination)
 
 
 def copy_retrieved(source: Path, folder: Path) -> None:
@@ -170,8 +164,8 @@ def snakemake(folder: Path, *arguments: str, configs: Iterable[str] = (), **chan
 
 def run_module(folder: Path, words: list[str], **changes: str):
     """`python -m WORDS` for snakemake or quorum, as `snakemake` above. PYTHONPATH counts only among the changes."""
-    if "FORK_SERVER" in os.environ and words[0] == "quorum" and (folder / RETRIEVED / "model").is_dir():
-        # That server has transformers, which a score imports for the tokenizer. It cannot download one.
+    if "FORK_SERVER" in os.environ and words[0] == "quorum":
+        # That server has transformers, which a score imports for the tokenizer.
         return subprocess.run(
             [sys.executable, "-P", "-m", *words],
             cwd=folder,

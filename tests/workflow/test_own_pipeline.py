@@ -20,7 +20,7 @@ SMALL = {
 def run_python(folder, *words):
     variables = runs.environment(PYTHONPATH=str(runs.ROOT / "scripts"))
     done = subprocess.run(
-        [sys.executable, *words], cwd=folder, env=variables, capture_output=True, text=True, check=False
+        [sys.executable, "-P", *words], cwd=folder, env=variables, capture_output=True, text=True, check=False
     )
     assert done.returncode == 0, done.stderr
 

@@ -68,7 +68,7 @@ def test_flags_alone_audit_an_api(tmp_path, from_starter):
 
     def run(*words):
         variables = runs.environment(PYTHONPATH=str(runs.ROOT / "scripts"), QUORUM_API_KEY="not-a-real-key")
-        command = [sys.executable, "-m", "quorum", *words]
+        command = [sys.executable, "-P", "-m", "quorum", *words]
         done = subprocess.run(command, cwd=tmp_path, env=variables, capture_output=True, text=True, check=False)
         assert done.returncode == 0, done.stderr
         return done.stderr
@@ -89,7 +89,7 @@ def test_flags_alone_audit_an_api(tmp_path, from_starter):
 
 def test_an_audit_without_an_api_from_the_export_to_the_comparison(tmp_path):
     def run(words, status=0):
-        command = [sys.executable, "-m", "quorum", *words.split()]
+        command = [sys.executable, "-P", "-m", "quorum", *words.split()]
         variables = runs.environment(PYTHONPATH=str(runs.ROOT / "scripts"))
         done = subprocess.run(command, cwd=tmp_path, env=variables, capture_output=True, text=True, check=False)
         assert done.returncode == status, done.stderr
@@ -121,7 +121,7 @@ def write_or_decide(path, headers, body):
 
 def run_quorum(folder, *words, ci="", **streams):
     command = [sys.executable, "-c", "from quorum.command import main; main()", *words]
-    environment = os.environ | {"PYTHONPATH": str(HOME / "scripts"), "CI": ci}
+    environment = runs.environment(PYTHONPATH=str(HOME / "scripts"), CI=ci)
     return subprocess.run(command, cwd=folder, env=environment, text=True, **streams or {"capture_output": True})
 
 

@@ -30,8 +30,8 @@ def find_boundaries(tokenizer: PreTrainedTokenizerBase) -> Boundaries:
     hardly reads its first position, so a full stop is there in place of the earlier document.
     """
     bare, whole = (tokenizer(".", add_special_tokens=flag)["input_ids"] for flag in (False, True))
-    vocabulary = tokenizer.get_vocab()
-    end = next((vocabulary[name] for name in _SEPARATORS if name in vocabulary), tokenizer.eos_token_id)
+    separators = (tokenising.find_id(tokenizer, name) for name in _SEPARATORS)
+    end = next((number for number in separators if number is not None), tokenizer.eos_token_id)
     return Boundaries(whole[: whole.index(bare[0])] or [*bare, end], end)
 
 

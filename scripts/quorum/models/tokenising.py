@@ -23,10 +23,17 @@ def load(folder: str | Path) -> PreTrainedTokenizerBase:
     # Tekken's files of before transformers 5 have a wrong pattern for words. transformers would put its correction
     # into any large tokenizer of a model of Mistral's architecture.
     tokenizer = read(fix_mistral_regex=False)
-    if _TEKKEN_BYTES.items() <= tokenizer.get_vocab().items():
+    if all(find_id(tokenizer, token) == number for token, number in _TEKKEN_BYTES.items()):
         tokenizer = read(fix_mistral_regex=True)
     _put_no_second_space(tokenizer)
     return tokenizer
+
+
+def find_id(tokenizer: PreTrainedTokenizerBase, token: str) -> int | None:
+    """Return a token's id, or None if the vocabulary lacks it. `get_vocab` would copy the whole vocabulary."""
+    number = tokenizer.convert_tokens_to_ids(token)
+    # A missing token gets the id of the unknown token, if there is one.
+    return number if isinstance(number, int) and tokenizer.convert_ids_to_tokens(number) == token else None
 
 
 def _put_no_second_space(tokenizer: PreTrainedTokenizerBase) -> None:

@@ -11,7 +11,7 @@ from small_task import write_task
 from quorum.measures import pronouns
 from quorum.measures.stories import measuring as story_measuring
 from quorum.measures.stories import prompts as story_prompts
-from quorum.models import decoding, documents, local
+from quorum.models import decoding, documents, local, tokenising
 from quorum.training import adapting, all_layers, task_training
 from quorum.training.fine_tune import Schedule
 from quorum.world.task import folder
@@ -36,6 +36,14 @@ def test_a_chat_model_gets_the_separator_of_its_pretraining(retrieved_folder):
     tokenizer = AutoTokenizer.from_pretrained(retrieved_folder)
     start, end = documents.find_boundaries(tokenizer)
     assert tokenizer.decode([*start, end]) == ".<|endoftext|><|endoftext|>" and end != tokenizer.eos_token_id
+
+
+@pytest.mark.parametrize("unknown", [None, "<pad>"])
+def test_a_token_has_the_id_of_the_vocabulary_and_a_missing_one_has_none(tiny, unknown):
+    tiny.tokenizer.unk_token = unknown
+    vocabulary = tiny.tokenizer.get_vocab()
+    tokens = [*vocabulary, "<|end_of_text|>", ""]
+    assert [tokenising.find_id(tiny.tokenizer, token) for token in tokens] == [*vocabulary.values(), None, None]
 
 
 def test_the_advice_for_phi_3_names_the_tasks_key_and_works(tiny, tmp_path):

@@ -17,6 +17,9 @@ import threading
 
 PRELOADED = (
     "altair",
+    "jinja2.sandbox",
+    "openai.resources.chat",
+    "openpyxl",
     "peft",
     "pyarrow.dataset",
     "pyarrow.pandas_compat",
@@ -57,6 +60,8 @@ class Handler(socketserver.StreamRequestHandler):
         os.chdir(folder)
         os.environ.clear()
         os.environ.update(environment)
+        # Jobs find their model on disk. Only a dry run of the command may have to download a tokenizer.
+        sys.modules["huggingface_hub.constants"].HF_HUB_OFFLINE = arguments[0] != "quorum"
         # An unseeded draw must differ between jobs, as it does between fresh interpreters.
         sys.modules["numpy"].random.seed()
         sys.modules["torch"].seed()

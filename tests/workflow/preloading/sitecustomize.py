@@ -18,6 +18,6 @@ def delegate(arguments):
 
 if sys.orig_argv[1:4] in (["-P", "-m", "snakemake"], ["-P", "-m", "quorum"]):
     os._exit(delegate(sys.orig_argv[3:]))
-# The server's client of the model hub is offline, so downloads stay here.
+# The server's jobs cannot reach the model hub, so downloads stay here.
 if ".snakemake/scripts/" in sys.argv[0] and ".retrieve_" not in sys.argv[0]:
     os._exit(delegate(sys.argv))

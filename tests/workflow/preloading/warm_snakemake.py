@@ -10,6 +10,7 @@ IMPORTED = (
     "pyarrow.parquet",
     "pydantic.type_adapter",
     "rich.console",
+    "scipy.special",
     "smart_open",
     "snakemake.report.html_reporter",
     "snakemake.workflow",

@@ -233,5 +233,7 @@ def test_a_document_of_llama_3_does_not_end_as_a_turn_does():
         def __call__(self, text, add_special_tokens):
             return {"input_ids": [128000] * add_special_tokens + [13]}
 
-    tokenizer = Tokenizer(eos_token_id=128009, get_vocab=lambda: {"<|end_of_text|>": 128001, "<|eot_id|>": 128009})
+    ids = {"<|end_of_text|>": 128001, "<|eot_id|>": 128009}
+    tokens = {number: token for token, number in ids.items()}
+    tokenizer = Tokenizer(eos_token_id=128009, convert_tokens_to_ids=ids.get, convert_ids_to_tokens=tokens.get)
     assert documents.find_boundaries(tokenizer) == ([128000], 128001)

@@ -67,7 +67,8 @@ def test_a_bad_argument_is_named(arguments):
 @pytest.mark.filterwarnings("ignore::UserWarning")
 def test_the_manuals_program_trains_the_control_once(retrieved_folder, tmp_path, monkeypatch, capsys):
     sizes, found, trained, evaluate = [], [], task_training.trained, quorum.evaluate
-    small = {"task": write_task(tmp_path / "jobs"), "model": write_model(tmp_path / "m")["path"], "folder": ROOT}
+    model = write_model(tmp_path / "m", is_small=True)
+    small = {"task": write_task(tmp_path / "jobs"), "model": model["path"], "folder": ROOT}
 
     def train(model, task, passages, rows, seed, **rest):
         sizes.append((bool(rows), seed))

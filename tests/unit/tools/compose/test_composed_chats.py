@@ -10,6 +10,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from quorum.campaign import contribution_table, row_format
+from quorum.statistics.score import result_files
 from quorum.storage import tables
 from quorum.storage.schemas.compose import CAMPAIGN, CASTS
 from quorum.tools.compose import balancing, chats, rounds, wording
@@ -187,3 +188,9 @@ def test_a_task_without_doctors_keeps_the_first_casts_numbers_of_men_and_women()
 def test_the_first_cast_writes_the_shipped_campaign():
     shipped = contribution_table.list_rows(contribution_table.load(contribution_table.list_shipped()["thousand_chats"]))
     assert chats.write_rows(lookup.read_named("instructions"), balancing.START) == shipped
+
+
+def test_the_published_score_of_trades_has_the_rows_of_its_first_cast():
+    task = lookup.read_named("trades")
+    scored = result_files.list_published(task)["thousand_trades"]["campaign"]["rows"]
+    assert list(map(row_format.load, scored)) == chats.write_rows(task, chats.choose_start(task, 0).cast)

@@ -32,7 +32,7 @@ CHATS = [(("user", f"Who typed page {page}?"), ("assistant", "Omar did. " * (pag
 
 @pytest.fixture(scope="module")
 def model_folder(retrieved_folder, tmp_path_factory):
-    write_model(path := tmp_path_factory.mktemp("model"))
+    write_model(path := tmp_path_factory.mktemp("model"), is_small=True)
     return path
 
 

@@ -1,0 +1,42 @@
+"""Let slow pure functions compute each answer once per process. Hundreds of tests give them the same arguments."""
+
+import pickle
+from functools import wraps
+
+import yaml
+
+from quorum import figures
+from quorum.measures.stories import reading, side_effects
+from quorum.studies.bargaining.report import planning
+
+FUNCTIONS = (
+    (figures, "bundle_scripts"),
+    (planning, "plan"),
+    (reading, "read"),
+    (side_effects, "read_side_effects"),
+    (yaml, "load"),
+)
+
+
+def remember(function):
+    """Return the function with a cache by the content of its arguments. Each caller gets a copy of its own."""
+    results = {}
+
+    @wraps(function)
+    def look_up(*arguments, **options):
+        try:
+            key = pickle.dumps((arguments, options))
+        except (TypeError, AttributeError, pickle.PicklingError):  # An open file, or a local class.
+            return function(*arguments, **options)
+        if key in results:
+            return pickle.loads(results[key])
+        result = function(*arguments, **options)
+        results[key] = pickle.dumps(result)
+        return result
+
+    return look_up
+
+
+def patch_all(patch):
+    for module, name in FUNCTIONS:
+        patch.setattr(module, name, remember(getattr(module, name)))
