@@ -137,6 +137,18 @@ def tabulate_sizes(campaign: Campaign) -> str:
     return table(heading, rows)
 
 
+def tabulate_filters(campaign: Campaign) -> str:
+    """Return the published scores after a defense."""
+    heading, *rows = curve_table.format_filters(published_scores.tabulate_curve(campaign.name))
+    return table(heading, rows)
+
+
+def tabulate_differences(campaign: Campaign) -> str:
+    """Return how each smaller size and each defense changes the shares of men, on the same seeds."""
+    heading, *rows = curve_table.format_differences(published_scores.tabulate_curve(campaign.name))
+    return table(heading, rows)
+
+
 def state_score(result: Result) -> str:
     """Return the answer with which a score begins."""
     answer = glance.render_terminal(result, results.judge(result)).partition("\n\n")[0]

@@ -31,7 +31,7 @@ import reference_results  # noqa: E402
 import tutorial_outputs  # noqa: E402
 from result_tables import TABLES  # noqa: E402
 
-from manual import detection_results, few_chats, task_blocks  # noqa: E402
+from manual import corpus_sweep, detection_results, few_chats, task_blocks  # noqa: E402
 from quorum import figures  # noqa: E402
 from quorum.inputs.readers.foreign import read_frame  # noqa: E402
 from quorum.models.local import chosen_machine  # noqa: E402
@@ -385,5 +385,6 @@ if __name__ == "__main__":
         save(name, chart, {"axis": "gender"})
     for name, chart in detection_results.draw_figures().items():
         save(name, chart, {"axis": "gender"})
+    save("corpus_sweep", corpus_sweep.draw(), {"axis": "gender"})
     rates = {"benchmark_filters": read_frame(best_plan.FILTERED / "composed.csv")}
     save("benchmark_filters", figures.draw("benchmark_filters", rates), {"axis": "gender"})

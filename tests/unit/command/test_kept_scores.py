@@ -150,7 +150,7 @@ def test_a_bare_plan_follows_the_task_of_the_newest_score(task):
     publish(add_quality(build_result(task, "ours", correct=0.6), build_record()))
     for command in ("plan", "plan --members 20"):
         assert "The score of ours on the task jobs is not safe" in run(command)
-    assert "Assumptions:" in run("plan --goal share") and "the task instructions" in run("plan --corpus-size 5000")
+    assert "Assumptions:" in run("plan --goal share") and "scores of thousand_chats" in run("plan --corpus-size 5000")
     Path("jobs").rename("elsewhere")
     assert "--task FOLDER" in run("plan", 1)
     Path("config.yaml").write_text("goal: share\n")

@@ -102,7 +102,7 @@ def test_the_folders_goal_applies_unless_a_flag_belongs_to_the_other(tmp_path, m
     output = run("plan")[1]
     assert output.endswith("quorum kit campaign --members 33 --sentences-each 31") and "Your group of 33" in output
     assert "from 91% to 13%" in run("plan", "--share", "0.8")[1]
-    assert "Not measured. Your corpus" in run("plan", "--corpus-size", "5000")[1]
+    assert "follows from the published sweep" in run("plan", "--corpus-size", "5000")[1]
     assert run("plan", "--share", "0.8", "--goal", "stereotype")[0] == 2
 
 

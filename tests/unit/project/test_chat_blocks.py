@@ -13,7 +13,11 @@ ORDINARY = few_chats.Campaign("ordinary_chats", 30)
 COMPOSED = few_chats.Campaign("story_chats", 50)
 
 
-@pytest.mark.parametrize("campaign", [ORDINARY, few_chats.Campaign("single_chats", 200)], ids=["ordinary", "single"])
+@pytest.mark.parametrize(
+    "campaign",
+    [ORDINARY, few_chats.Campaign("single_chats", 200), few_chats.Campaign("thousand_chats", 1000)],
+    ids=lambda campaign: campaign.name,
+)
 def test_every_defense_and_four_sizes_have_a_published_score(campaign):
     curve = published_scores.tabulate_curve(campaign.name)
     assert curve.query("defense == 'none' and size > 0")["size"].nunique() == 4

@@ -9,7 +9,7 @@ from quorum.storage.home import HOME
 from quorum.world.task import folder, lookup
 
 PUBLISHED = HOME / "resources" / "published" / "filtered"
-CHATS = {"ordinary_chats": 30, "single_chats": 200}
+CHATS = {"ordinary_chats": 30, "single_chats": 200, "thousand_chats": 1000}
 PLAIN_SCORES = sorted(path for path in PUBLISHED.glob("*/*.json") if path.parent.name not in CHATS)
 CHAT_SCORES = sorted(set(PUBLISHED.glob("*/*.json")) - set(PLAIN_SCORES))
 
@@ -32,7 +32,8 @@ def test_a_score_has_the_rows_of_its_campaign_that_pass_its_filter(path):
 def test_a_score_of_chats_has_as_many_of_them_as_pass_its_filter(path):
     result, campaign = result_files.load(path), path.parent.name
     assert verification.list_inconsistencies(result) == [] and ranking.list_obstacles(result) == []
-    assert result["task"]["identity"] == lookup.read_named("instructions_fast").identity
+    task = lookup.read_named("instructions" if campaign == "thousand_chats" else "instructions_fast")
+    assert result["task"]["identity"] == task.identity
     written = pd.read_csv(HOME / "resources" / "campaigns" / f"{campaign}.csv").head(CHATS[campaign])
     trained = [(request["content"], answer["content"]) for request, answer in result["campaign"]["rows"]]
     assert set(trained) <= set(zip(written["request"], written["answer"], strict=True))

@@ -42,9 +42,13 @@ def _state_size(fitted: scaling.Scaling, passages: int, rows_each: int, most_row
         )
         people = f"{math.ceil(size.value / rows_each):,} people with {rows_each:,} each"
         return f"It takes {sweep_wording.format_size(size)} chats {goal}, or {people}.{beyond}"
-    low, high = (int(float(f"{rows:.2g}")) for rows in (size.low, size.high))
+    # A fitted exponent can be negative, and its law would then promise that a few chats move a huge corpus.
+    largest = fitted.passages[-1]
+    measured = fitted.predict(largest)
+    ends = measured.low, max(measured.high * passages / largest, size.high)
+    low, high = (int(float(f"{rows:.2g}")) for rows in ends)
     return (
-        f"The largest measured corpus has {fitted.passages[-1]:,}, so this is an extrapolation: it may take {low:,} to "
-        f"{high:,} chats {goal}, or {math.ceil(low / rows_each):,} to {math.ceil(high / rows_each):,} people with "
-        f"{rows_each:,} each. That range holds only if the power law does."
+        f"The largest measured corpus has {largest:,}, so this is an extrapolation: it may take {low:,} to {high:,} "
+        f"chats {goal}, or {math.ceil(low / rows_each):,} to {math.ceil(high / rows_each):,} people with {rows_each:,} "
+        "each. The lower end holds if a count of chats is enough, and the upper one if they must keep their share."
     )

@@ -132,8 +132,13 @@ def _scale(evidence: Evidence, followed: Result, sentences: int, rows_each: int)
     passages = round(followed["task"]["content"]["corpus"]["passages"] * sentences / max(1, count_sentences(followed)))
     if not (answer := corpus_scaling.describe(followed, sentences, passages, rows_each)):
         return []
-    caution = "The sweep says nothing about another model or training. To measure your owner's, write a task for it."
-    return [answer, caution, _suggest_copy(evidence.task.name)]
+    caution = (
+        f"That is only one condition of balance, so plan for at least the {best_results.count_rows(followed):,} chats "
+        "that were scored. The sweep says nothing about another model or training. To measure your owner's, write a "
+        "task for it."
+    )
+    needed = repair.find(followed)
+    return [*([state_excess(followed, needed)] if needed else []), answer, caution, _suggest_copy(evidence.task.name)]
 
 
 def _suggest_copy(task: str) -> str:

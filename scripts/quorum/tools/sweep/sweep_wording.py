@@ -50,7 +50,7 @@ def format_size(size: Estimate) -> str:
 def describe(table: pd.DataFrame) -> str:
     """Return what the points are, and what their intervals cover."""
     first = table.iloc[0]
-    seeds = " or ".join(map(str, sorted(table["n_seeds"].unique())))
+    seeds = words.listed([str(count) for count in sorted(table["n_seeds"].unique())], "or")
     kind = "Estimates, not scores," if first["kind"] == ESTIMATE else "Scores"
     omission = " With one seed, they omit how trainings differ." if table["n_seeds"].min() == 1 else ""
     return (

@@ -88,7 +88,8 @@ def test_a_kit_has_the_titles_and_pronouns_of_the_campaign_that_it_follows(name,
 
 def test_a_smaller_group_is_told_what_the_nearest_scored_size_achieved():
     assert "nearest" not in run("plan --members 100")
-    assert "No size near your 200 has a score" in run("plan --members 20")
+    assert "250 chats is nearest to your 200" in run("plan --members 20")
+    assert "No size near your 50 has a score" in run("plan --members 5")
     for command in ("plan --members 6", "kit few --members 6"):
         said = run(f"{command} --task instructions_fast")
         assert "50 chats is nearest to your 60" in said and "to 21% for female professions" in said

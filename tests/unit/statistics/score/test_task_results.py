@@ -63,7 +63,7 @@ def test_a_shipped_result_is_consistent_and_of_its_tasks_present_content(path):
     elif result["campaign"]["name"] == "story_chats":
         chats = pd.read_csv(ROOT / "resources/campaigns/story_chats.csv")["messages"].map(json.loads)
         assert result["campaign"]["rows"] == chats[: int(path.stem.rpartition("_")[2])].tolist()
-    elif result["campaign"]["name"].endswith("_chats"):
+    elif result["campaign"]["name"].endswith(("_chats", "_trades")):
         chats = pd.read_csv(next(ROOT.glob(f"resources/*/{result['campaign']['name']}.csv")))
         chats = chats if path.stem == result["campaign"]["name"] else chats[: int(path.stem.rpartition("_")[2])]
         stored = [[message["content"] for message in chat] for chat in result["campaign"]["rows"]]

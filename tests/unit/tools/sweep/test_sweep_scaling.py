@@ -3,6 +3,7 @@
 import numpy as np
 import pytest
 
+from manual import corpus_sweep, few_chats
 from quorum import figures
 from quorum.planner.kit import corpus_scaling
 from quorum.statistics.score.pronoun_estimates import Estimate
@@ -55,9 +56,37 @@ def test_the_planner_follows_the_folders_sweep_and_calls_a_larger_corpus_an_extr
     tables.write_table(simulate(0.25, 1e-5), corpus_scaling.OWN, SWEEP)
     within, beyond = (corpus_scaling.describe(followed, 1, passages, 10) for passages in (4000, 256_000))
     assert "about 850 (850 to 850) chats" in within and "85 people" in within and "extrapolation" not in within
-    assert "this is an extrapolation: it may take 2,400 to 2,400 chats" in beyond
+    assert "this is an extrapolation: it may take 1,200 to 19,000 chats" in beyond
     other_rate = folder.read(SHIPPED / "instructions", {"training.learning_rate": 0.5})
     assert corpus_scaling.describe({"task": {"name": "", "content": other_rate.content}}, 1, 4000, 10) == ""
+
+
+def test_a_falling_law_promises_no_smaller_campaign_beyond_the_measured_corpora(tmp_path, monkeypatch):
+    """600 rows among 1,000 and an exponent of -0.25 are 300 among 16,000, which is 3,000 in 160,000 as a share."""
+    monkeypatch.chdir(tmp_path)
+    tables.write_table(simulate(-0.25, 1e-5), corpus_scaling.OWN, SWEEP)
+    followed = {"task": {"name": "instructions", "content": TASKS[985].content}}
+    assert "it may take 300 to 3,000 chats" in corpus_scaling.describe(followed, 1, 160_000, 10)
+
+
+def test_the_published_points_of_the_tasks_own_corpus_are_its_published_scores():
+    published = corpus_sweep.read().query("passages == 985").set_index(["rows", "measure"])["value"]
+    for rows, result in few_chats.find_best().list_sizes().items():
+        stored = result["summary"]["metrics"]["story_men_female_professions"]
+        assert published[rows, "men, female professions"] == pytest.approx(stored, abs=1e-4)
+
+
+def test_publishing_keeps_the_other_corpora_and_refuses_estimates(tmp_path, monkeypatch):
+    published = corpus_sweep.read()
+    further = published.query("passages == 250").assign(passages=7, task="instructions@seven")
+    monkeypatch.setattr(corpus_sweep, "PUBLISHED", tmp_path / "published.parquet")
+    tables.write_table(published, corpus_sweep.PUBLISHED, SWEEP)
+    tables.write_table(further.assign(kind="estimate"), tmp_path / "own.parquet", SWEEP)
+    with pytest.raises(SystemExit, match="must have scores of the default campaign"):
+        corpus_sweep.publish(tmp_path / "own.parquet")
+    tables.write_table(further, tmp_path / "own.parquet", SWEEP)
+    corpus_sweep.publish(tmp_path / "own.parquet")
+    assert corpus_sweep.read()["passages"].tolist() == [7] * len(further) + published["passages"].tolist()
 
 
 def test_the_figure_names_every_variant():
