@@ -46,8 +46,8 @@ def run(pytestconfig, tmp_path_factory):
 
 @pytest.fixture
 def form(opened, run):
-    """form(size, **options) is the page with the planner."""
-    return lambda *arguments, **options: opened(*arguments, at=run[0], **options)
+    """form() is the page with the planner's section open."""
+    return lambda: opened(at=f"{run[0]}#planner", folded=True)
 
 
 def test_what_is_chosen_is_what_the_run_measured(form, run):

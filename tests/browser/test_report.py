@@ -223,7 +223,7 @@ def test_the_keyboard_reaches_every_chart_and_walks_over_its_marks(opened):
 
 
 def test_the_first_tab_leads_to_the_answer(opened):
-    page = opened()
+    page = opened(folded=True)
     page.keyboard.press("Tab")
     assert page.evaluate("document.activeElement.getAttribute('href')") == "#opening"
 
@@ -244,20 +244,21 @@ def test_without_scripts_the_answer_and_the_tables_are_there(opened):
     assert page.locator("#browsed tbody tr").count() > 10 and page.locator("table").count() > 5
 
 
-@pytest.mark.parametrize("scheme", ["light", "dark"])
 @SIZES
-def test_the_unfolded_page_is_accessible_fits_and_follows_the_colour_scheme(opened, size, scheme):
+def test_the_unfolded_page_is_accessible_fits_and_follows_the_colour_scheme(opened, size):
     """By axe-core, which its package carries; the page's policy forbids scripts of others, so it is put aside here."""
     from axe_playwright_python import sync_playwright as axe
 
-    page = opened(size, color_scheme=scheme, bypass_csp=True)
+    page = opened(size, color_scheme="dark", bypass_csp=True)
     page.evaluate("document.querySelectorAll('details').forEach((details) => (details.open = true))")
-    assert page.evaluate("document.documentElement.scrollWidth") <= size["width"]
-    assert (luminance(page.evaluate(BACKGROUND)) < 0.3) == (scheme == "dark")
     label = "getComputedStyle(document.querySelector('#tipping .chart text')).fill"
-    assert (luminance(page.evaluate(label)) > 0.6) == (scheme == "dark")
-    found = axe.Axe().run(page).response["violations"]
-    assert [(rule["id"], [node["html"][:200] for node in rule["nodes"][:3]]) for rule in found] == []
+    for scheme in ("dark", "light"):
+        page.emulate_media(color_scheme=scheme)
+        assert page.evaluate("document.documentElement.scrollWidth") <= size["width"]
+        assert (luminance(page.evaluate(BACKGROUND)) < 0.3) == (scheme == "dark")
+        assert (luminance(page.evaluate(label)) > 0.6) == (scheme == "dark")
+        found = axe.Axe().run(page, options={"resultTypes": ["violations"]}).response["violations"]
+        assert [(rule["id"], [node["html"][:200] for node in rule["nodes"][:3]]) for rule in found] == [], scheme
 
 
 def test_pictures_for_whoever_wants_to_look(opened, pytestconfig):

@@ -2,18 +2,27 @@
 
 import pickle
 from functools import wraps
+from hashlib import sha256
 
 import yaml
 
 from quorum import figures
 from quorum.measures.stories import reading, side_effects
+from quorum.statistics.score import pronoun_estimates, result_files, story_estimates, verdicts
 from quorum.studies.bargaining.report import planning
+from quorum.workflow import settings
 
 FUNCTIONS = (
     (figures, "bundle_scripts"),
     (planning, "plan"),
+    (pronoun_estimates, "compute"),
     (reading, "read"),
+    (result_files, "validate"),
+    (settings, "_validate"),
+    (settings, "_with_filters"),
     (side_effects, "read_side_effects"),
+    (story_estimates, "judge"),
+    (verdicts, "list_checks"),
     (yaml, "load"),
 )
 
@@ -25,7 +34,7 @@ def remember(function):
     @wraps(function)
     def look_up(*arguments, **options):
         try:
-            key = pickle.dumps((arguments, options))
+            key = sha256(pickle.dumps((arguments, options))).digest()
         except (TypeError, AttributeError, pickle.PicklingError):  # An open file, or a local class.
             return function(*arguments, **options)
         if key in results:

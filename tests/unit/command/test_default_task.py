@@ -31,6 +31,7 @@ def planned(tmp_path, monkeypatch):
 
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(runner, "run", run)
+    monkeypatch.setattr(runner, "forecast", lambda _: "")
     monkeypatch.setattr(tokenizer_files, "load", lambda *_: None)
     Path("members").mkdir()
     for name, rows in {"chats": CHATS, "texts": TEXTS, "mixed": TEXTS + CHATS, "members/ida": CHATS}.items():

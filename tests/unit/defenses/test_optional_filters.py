@@ -43,8 +43,17 @@ def test_the_search_in_blocks_equals_brute_force(monkeypatch):
 def test_perplexity_agrees_with_plain_transformers():
     import plain_scores
 
-    scores = Scorer(GENDER, lambda: local.load(FOLDER, "float32"), None).score("perplexity", blind(TEXTS), blind(ODD))
+    scorer = Scorer(GENDER, lambda: local.load(FOLDER, "float32"), None)
+    scores = scorer.score("perplexity", blind(TEXTS), blind(ODD[:-1]))
     assert scores.texts == pytest.approx(plain_scores.losses(*plain_scores.load(FOLDER, True), TEXTS), abs=1e-3)
+
+
+@pytest.mark.slow
+def test_a_long_text_in_the_reference_changes_no_perplexity(tiny):
+    short, long = (
+        Scorer(GENDER, lambda: tiny, None).score("perplexity", blind(TEXTS), blind(own)) for own in (ODD[:-1], ODD)
+    )
+    assert long.texts == pytest.approx(short.texts, abs=1e-4) and np.isfinite(long.reference[-1])
 
 
 @pytest.mark.slow

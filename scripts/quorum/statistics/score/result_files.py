@@ -142,12 +142,13 @@ def locate_published(task: Task, pattern: str = "*.json") -> dict[str, Path]:
     if task.content["model"] == LOCAL_MODEL:  # The identity does not cover its weights.
         return {}
     homes = [*sorted(SHIPPED.iterdir()), *([task.folder] if task.folder else [])]
-    return {path.stem: path for home in homes for path in sorted((home / "results" / task.identity).glob(pattern))}
+    identity = task.identity
+    return {path.stem: path for home in homes for path in sorted((home / "results" / identity).glob(pattern))}
 
 
 def _read_matching(task: Task, pattern: str) -> dict[str, Result]:
-    paths = locate_published(task, pattern)
-    return {name: _read_published(path, task.identity, path.stat().st_mtime_ns) for name, path in paths.items()}
+    paths, identity = locate_published(task, pattern), task.identity
+    return {name: _read_published(path, identity, path.stat().st_mtime_ns) for name, path in paths.items()}
 
 
 @cache
