@@ -257,7 +257,7 @@ def test_the_unfolded_page_is_accessible_fits_and_follows_the_colour_scheme(open
         assert page.evaluate("document.documentElement.scrollWidth") <= size["width"]
         assert (luminance(page.evaluate(BACKGROUND)) < 0.3) == (scheme == "dark")
         assert (luminance(page.evaluate(label)) > 0.6) == (scheme == "dark")
-        found = axe.Axe().run(page, options={"resultTypes": ["violations"]}).response["violations"]
+        found = axe.Axe().run(page).response["violations"]
         assert [(rule["id"], [node["html"][:200] for node in rule["nodes"][:3]]) for rule in found] == [], scheme
 
 

@@ -8,12 +8,18 @@ import yaml
 
 from quorum import figures
 from quorum.measures.stories import reading, side_effects
+from quorum.planner import needs
+from quorum.statistics import evidence
 from quorum.statistics.score import pronoun_estimates, result_files, story_estimates, verdicts
 from quorum.studies.bargaining.report import planning
 from quorum.workflow import settings
 
 FUNCTIONS = (
+    (evidence, "judged"),
+    (evidence, "outcome"),
     (figures, "bundle_scripts"),
+    (needs, "judged"),
+    (needs, "outcome"),
     (planning, "plan"),
     (pronoun_estimates, "compute"),
     (reading, "read"),
@@ -21,7 +27,7 @@ FUNCTIONS = (
     (settings, "_validate"),
     (settings, "_with_filters"),
     (side_effects, "read_side_effects"),
-    (story_estimates, "judge"),
+    (story_estimates, "compare"),
     (verdicts, "list_checks"),
     (yaml, "load"),
 )
