@@ -33,11 +33,11 @@ def test_the_page_is_drawn_quietly_and_asks_for_nothing(drawn, address, size):
 @SIZES
 def test_every_chart_is_drawn_with_marks_within_its_place(drawn, size):
     page = drawn(size)
-    charts = page.locator(".chart")
-    assert charts.count() > 20
-    for chart in charts.all():
-        assert chart.locator("svg").count() == 1
-        place, picture = chart.bounding_box(), chart.locator("svg").bounding_box()
+    charts = page.locator(".chart").evaluate_all(
+        "(all) => all.map((c) => [c, ...c.querySelectorAll('svg')].map((e) => e.getBoundingClientRect().toJSON()))"
+    )
+    assert len(charts) > 20
+    for place, picture in charts:
         assert picture["width"] <= place["width"] + 1 and picture["height"] > 40
     empty = page.evaluate(
         "[...document.querySelectorAll('.chart')].filter((c) => !c.querySelector('.role-mark > *')).length"
