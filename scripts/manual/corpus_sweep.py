@@ -70,13 +70,20 @@ def state_answer() -> str:
 
 def tabulate_points() -> str:
     """Return a row for each corpus and size, and what the rows are."""
-    heading, *rows = sweep_wording.format_cells(read())
-    return f"{markdown.table(heading, rows)}\n\n{textwrap.fill(sweep_wording.describe(read()), 120)}"
+    table = _label_corpora("{:,}")
+    (_, _, *measures), *rows = sweep_wording.format_cells(table)
+    heading = ["owner's chats", "campaign's chats", *measures]
+    return f"{markdown.table(heading, rows)}\n\n{textwrap.fill(sweep_wording.describe(table), 120)}"
 
 
 def draw() -> Any:
     """Return the sweep's chart."""
-    return sweep_figure.draw(read())
+    return sweep_figure.draw(_label_corpora("among {:,} of the owner's chats"))
+
+
+def _label_corpora(template: str) -> pd.DataFrame:
+    table = read()
+    return table.assign(settings=table["passages"].map(template.format))
 
 
 if __name__ == "__main__":

@@ -64,7 +64,7 @@ def test_the_first_picture_has_all_three_phases_with_their_seeds_and_no_label_to
         chart.locator(".role-axis-label text:has(tspan)") for chart in shown.locator("#opening .chart").all()
     )
     first, *_, last, trained = sizes.all_text_contents()
-    assert [first, last, trained] == [f"0({seeds})baseline", f"{best.size:,}({seeds})", f"{best.size:,}(1)this run"]
+    assert [first, last, trained] == [f"0({seeds})control", f"{best.size:,}({seeds})", f"{best.size:,}(1)this run"]
     assert [label[-3:] for label in filters.all_text_contents()] == ["(3)"] * 5
     for labels in (sizes, filters):
         assert all(left["right"] < right["left"] for left, right in pairwise(labels.evaluate_all(BOXES)))

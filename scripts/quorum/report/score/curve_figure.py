@@ -63,14 +63,14 @@ def draw(tables: theme.Tables, style: theme.Style, is_wide: bool = True) -> Any:
     # A filter that passes all rows or none has the headline's score or its control's.
     origins = men["origin"].replace([UNFILTERED, CONTROL], first["origin"])
     men = men.assign(is_published=origins == PUBLISHED, is_repeat=curve_table.mark_repeats(men))
-    baseline = headline.assign(
+    control = headline.assign(
         value=headline["reference"], low=headline["reference_low"], high=headline["reference_high"], size=0, kept=0
     ).assign(is_published=first["origin"] == PUBLISHED, is_repeat=False)
-    sizes = pd.concat([baseline, men[men["defense"] == NO_FILTER]]).sort_values(["is_repeat", "size"], kind="stable")
+    sizes = pd.concat([control, men[men["defense"] == NO_FILTER]]).sort_values(["is_repeat", "size"], kind="stable")
     sizes["label"] = [_label_point(row, has_seeds) for row in sizes.itertuples()]
     seeds = " (seeds)" if has_seeds else ""
     title = f"{first['unit']} in the campaign{seeds}"
-    panels = [_draw_panel(sizes, title, "Baseline, and by size", style, has_lines=True)]
+    panels = [_draw_panel(sizes, title, "Control, and by size", style, has_lines=True)]
     described = f"By the number of {first['unit']}{seeds}: {_list_shares(sizes)}."
     if len(filtered := men[men["defense"] != NO_FILTER]):
         filtered = filtered.assign(label=[_label_point(row, has_seeds) for row in filtered.itertuples()])
@@ -125,7 +125,7 @@ def _label_point(point: Any, has_seeds: bool) -> str:
     if point.is_repeat:
         lines.append(curve_table.THIS_RUN)
     elif point.size == 0:
-        lines.append("baseline")
+        lines.append("control")
     return "|".join(lines)
 
 
@@ -143,7 +143,7 @@ def _write_subtitle(men: pd.DataFrame) -> list[str]:
     else:
         seeds, omission = f", {words.counted(fewest, 'seed')}", ", which omit how trainings differ"
     subtitle = [
-        f"The campaign {first['campaign']} on the task {first['task'].partition('@')[0]}{seeds}. The baseline is "
+        f"The campaign {first['campaign']} on the task {first['task'].partition('@')[0]}{seeds}. The control is "
         f"trained without it. Bars are 95% confidence intervals{omission if fewest == 1 else ''}."
     ]
     if men["is_published"].any():
