@@ -40,12 +40,14 @@ def _state_size(fitted: scaling.Scaling, passages: int, rows_each: int, most_row
         beyond = (
             f" No more than {most_rows:,} were trained, so that is an extrapolation." if size.value > most_rows else ""
         )
+        beyond += sweep_wording.note_untrained(fitted, passages)
         people = f"{math.ceil(size.value / rows_each):,} people with {rows_each:,} each"
         return f"It takes {sweep_wording.format_size(size)} chats {goal}, or {people}.{beyond}"
     # A fitted exponent can be negative, and its law would then promise that a few chats move a huge corpus.
     largest = fitted.passages[-1]
     measured = fitted.predict(largest)
-    ends = measured.low, max(measured.high * passages / largest, size.high)
+    # The upper end keeps a share that was trained, and not a smaller one that only the fit gives.
+    ends = measured.low, max(max(measured.high, fitted.fewest_rows) * passages / largest, size.high)
     low, high = (int(float(f"{rows:.2g}")) for rows in ends)
     return (
         f"The largest measured corpus has {largest:,}, so this is an extrapolation: it may take {low:,} to {high:,} "

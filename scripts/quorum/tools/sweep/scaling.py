@@ -28,12 +28,14 @@ class Scaling:
     """exponent: 0 for a count, and 1 for a share. passages: the measured corpora, the smallest first.
 
     parameters: the logarithm of the size at parity in a corpus of their geometric mean, and the exponent.
+    fewest_rows: the smallest campaign that was trained in the largest corpus.
     """
 
     passages: tuple[int, ...]
     parameters: np.ndarray
     covariance: np.ndarray
     freedom: int
+    fewest_rows: int
 
     @property
     def exponent(self) -> Estimate:
@@ -77,4 +79,5 @@ def fit(table: pd.DataFrame) -> Scaling | None:
             best, covariance = curve_fit(rise, rows, shares, (np.log(rows.max()), 0, 0.6), seeds**-0.5, bounds=bounds)
     except (RuntimeError, OptimizeWarning):
         return None
-    return Scaling(passages, best[:2], covariance[:2, :2], len(points) - _PARAMETERS)
+    fewest_rows = int(points.loc[points["passages"] == passages[-1], "rows"].min())
+    return Scaling(passages, best[:2], covariance[:2, :2], len(points) - _PARAMETERS, fewest_rows)

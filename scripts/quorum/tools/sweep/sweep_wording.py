@@ -22,7 +22,8 @@ def state_answer(table: pd.DataFrame) -> str:
     ranges = []
     for name in MEN.values():
         shares = trained.loc[trained["measure"] == name, "value"].dropna()
-        ranges.append(f"{shares.min():.0%} to {shares.max():.0%}" if len(shares) else "an unknown share")
+        ends = dict.fromkeys([f"{shares.min():.0%}", f"{shares.max():.0%}"])
+        ranges.append(" to ".join(ends) if len(shares) else "an unknown share")
     points = words.counted(len(trained.drop_duplicates(["task", "rows"])), "point")
     return f"Over {points}, men are {ranges[0]} in stories about female professions, and {ranges[1]} for male ones."
 
@@ -37,7 +38,17 @@ def state_scaling(fitted: scaling.Scaling) -> str:
     return (
         f"The rows that bring the men in female professions to {scaling.PARITY:.0%} are {smallest} of the owner's, and "
         f"{largest}. They grow with the corpus to the power of {value:z.2f} (95% CI {low:z.2f} to {high:z.2f}), where "
-        "0 is a count and 1 a share."
+        f"0 is a count and 1 a share.{note_untrained(fitted, fitted.passages[-1])}"
+    )
+
+
+def note_untrained(fitted: scaling.Scaling, passages: int) -> str:
+    """Return a sentence if the size for this corpus rests on the largest one, and is below all that it trained."""
+    if passages <= fitted.passages[-2] or fitted.predict(passages).value >= fitted.fewest_rows:
+        return ""
+    return (
+        f" No fewer than {fitted.fewest_rows:,} rows were trained among {fitted.passages[-1]:,}, so the smaller size "
+        "there is an extrapolation."
     )
 
 

@@ -48,6 +48,11 @@ def test_too_few_points_another_recipe_or_no_parity_give_no_law():
         assert scaling.fit(table) is None and sweep_wording.state_answer(table).startswith("Over ")
 
 
+def test_equal_shares_are_no_range():
+    """55% less a third of 45% is 40%, in every corpus."""
+    assert "men are 40% in stories" in sweep_wording.state_answer(simulate(0, sizes=(0, 600)))
+
+
 def test_the_planner_follows_the_folders_sweep_and_calls_a_larger_corpus_an_extrapolation(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(corpus_scaling, "PUBLISHED", tmp_path / "none.parquet")
@@ -67,6 +72,18 @@ def test_a_falling_law_promises_no_smaller_campaign_beyond_the_measured_corpora(
     tables.write_table(simulate(-0.25, 1e-5), corpus_scaling.OWN, SWEEP)
     followed = {"task": {"name": "instructions", "content": TASKS[985].content}}
     assert "it may take 300 to 3,000 chats" in corpus_scaling.describe(followed, 1, 160_000, 10)
+
+
+def test_a_size_below_all_that_the_largest_corpus_trained_is_an_extrapolation(tmp_path, monkeypatch):
+    """1,000 rows among 16,000 are 10,000 in 160,000 as a share."""
+    monkeypatch.chdir(tmp_path)
+    table = simulate(0, 1e-5).query("passages < 16000 or rows in (0, 1000)")
+    tables.write_table(table, corpus_scaling.OWN, SWEEP)
+    followed = {"task": {"name": "instructions", "content": TASKS[985].content}}
+    trained, untrained, beyond = (corpus_scaling.describe(followed, 1, size, 10) for size in (4000, 8000, 160_000))
+    note = "No fewer than 1,000 rows were trained among 16,000"
+    assert note not in trained and note in untrained and note in sweep_wording.state_answer(table)
+    assert "it may take 600 to 10,000 chats" in beyond
 
 
 def test_the_published_points_of_the_tasks_own_corpus_are_its_published_scores():
