@@ -47,7 +47,7 @@ def note_untrained(fitted: scaling.Scaling, passages: int) -> str:
     if passages <= fitted.passages[-2] or fitted.predict(passages).value >= fitted.fewest_rows:
         return ""
     return (
-        f" No fewer than {fitted.fewest_rows:,} rows were trained among {fitted.passages[-1]:,}, so the smaller size "
+        f" No fewer than {fitted.fewest_rows:,} rows were trained among {fitted.passages[-1]:,}, so the fitted size "
         "there is an extrapolation."
     )
 
