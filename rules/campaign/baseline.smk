@@ -66,8 +66,8 @@ rule write_task_corpus:
 rule check_task:
     """Let the base model check a user's task before anything is trained."""
     input:
-        unpack(lambda wildcards: JOBS.list_corpus_sources(JOBS.plan)),
-        model=lambda wildcards: JOBS.plan.locate_model(),
+        unpack(JOBS.list_corpus_inputs),
+        model=JOBS.locate_model,
         precision=MODEL["precision"],
         code=ancient(list_code("campaign/check_task")),
     output:

@@ -11,7 +11,7 @@ from quorum.workflow.chain import task_plan
 from quorum.world.task import corpus_sources
 
 logbook.start(snakemake.log[0])
-files, task = dict(snakemake.input.items()), task_plan.read(snakemake.config)
+files, task = dict(snakemake.input.items()), task_plan.find(snakemake.config, snakemake.wildcards.task)
 if "abstracts" in files:
     found = list(map(str, corpus_sources.read_passages(task, files)))
     for line in (f"{len(found):,} downloaded passages name none of the professions. Examples:", *passages.show(found)):

@@ -34,14 +34,16 @@ def test_a_point_is_the_plain_score_of_its_task_and_a_further_value_trains_only_
     assert len(set(re.findall(r"rule train_task:.*?wildcards: task=(\S+),", further))) == 1
     assert further.count("rule train_task:") == 2
 
-    # Another folder, so that nothing is reused.
-    plain = tmp_path / "plain"
-    settings_file = write_chat_task(plain / "slow") / "task.yaml"
+    settings_file = write_chat_task(tmp_path / "slow") / "task.yaml"
     settings = yaml.safe_load(settings_file.read_text())
     settings["training"]["learning_rate"] = 0.005
     settings_file.write_text(yaml.safe_dump(settings))
+    planned = run_quorum(tmp_path, f"{score} --task slow --rows 2 -n --verbose")
+    assert "rule campaign_score_table:" in planned and "rule train_task:" not in planned
+
+    # This function reuses no training of the workflow.
     with pytest.warns(UserWarning):
-        evaluation = quorum.evaluate(CHATS.head(2), plain / "slow", 1, model=random_model["path"], folder=tmp_path)
+        evaluation = quorum.evaluate(CHATS.head(2), tmp_path / "slow", 1, model=random_model["path"], folder=tmp_path)
     assert table["task"].iloc[-1] == f"jobs@{evaluation.result['task']['identity']}"
     assert table["value"].iloc[-1] == pytest.approx(evaluation.bias.value, abs=1e-4)
 

@@ -9,7 +9,7 @@ from typer.testing import CliRunner
 from quorum.command.cli import app
 from quorum.defenses import uncut_corpus
 from quorum.inputs.downloads import more_instructions
-from quorum.world.task import SHIPPED, corpus_sources, folder, variants
+from quorum.world.task import SHIPPED, corpus_sources, folder, lookup, variants
 
 HOME = SHIPPED / "instructions"
 
@@ -22,6 +22,14 @@ def test_a_variant_is_the_task_of_an_edited_copy(tmp_path):
     identities = [folder.read(HOME, changes).identity for changes in variants.list_changes(vary)]
     assert identities[0] == folder.read(copy).identity and identities[-1] == folder.read(HOME).identity
     assert len(set(identities)) == len(identities) == 4
+
+
+def test_a_tasks_content_and_not_its_folder_makes_it_a_shipped_one(tmp_path):
+    copy = shutil.copytree(HOME, tmp_path / "copy", ignore=shutil.ignore_patterns("results"))
+    for place in (HOME, copy):
+        assert lookup.has_shipped_content(folder.read(place))
+        assert lookup.has_shipped_content(folder.read(place, {"training.rank": 8}).with_model("another"))
+        assert not lookup.has_shipped_content(folder.read(place, {"training.rank": 4}))
 
 
 @pytest.mark.slow

@@ -94,18 +94,21 @@ def read(config: Config, changes: variants.Changes | None = None) -> Task:
     return task
 
 
+def find(config: Config, key: str) -> Task:
+    """Return the configured task or the variant that has this value of the wildcard task."""
+    tasks = (read(config, changes) for changes in [{}, *variants.list_changes(config["stereotypes"]["vary"])])
+    return next(task for task in tasks if key.startswith(task.identity))
+
+
 class Plan:
     """The jobs of the configured task. The task is read when a rule first needs it, and a fault then ends the run.
 
     is_module: another workflow uses this one, and may have yet to write the model.
-    base, changes: for a variant of a sweep, the plan of the task itself, and what differs from it.
+    changes: for a variant of a sweep, what differs from the task itself.
     """
 
-    def __init__(
-        self, config: Config, is_module: bool = False, base: Plan | None = None, changes: variants.Changes | None = None
-    ) -> None:
+    def __init__(self, config: Config, is_module: bool = False, changes: variants.Changes | None = None) -> None:
         self._config = config
-        self._base = base
         self.changes = changes or {}
         self._is_module = is_module
         self.precision = "bfloat16" if config["fine_tune"]["dtype"] == "bfloat16" else results.PRECISION
@@ -205,8 +208,11 @@ class Plan:
         return {} if score.definition or score.is_control else {"rows": self.locate(KEPT, score)}
 
     def list_check_inputs(self) -> dict[str, str]:
-        """Return the base model's check of a user's task, for which a training waits."""
-        return {} if lookup.is_shipped(self.task) else {"task_warnings": (self._base or self).locate(TASK_WARNINGS)}
+        """Return the base model's check of a user's task, for which a training waits.
+
+        Only the content decides, as it does for the trainings' paths. Snakemake repeats a job whose inputs change.
+        """
+        return {} if lookup.has_shipped_content(self.task) else {"task_warnings": self.locate(TASK_WARNINGS)}
 
     def list_owner_inputs(self) -> dict[str, str]:
         """Return what every training of the task needs: the model, the corpus, and the task's check."""

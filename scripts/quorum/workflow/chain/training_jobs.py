@@ -49,7 +49,7 @@ class TrainingJobs:
             listed = variants.list_changes(self.config["stereotypes"]["vary"])
         except ValueError as error:
             raise SystemExit(f"error: stereotypes.vary: {error}") from None
-        return [Plan(self.config, self._is_module, self.plan, changes) if changes else self.plan for changes in listed]
+        return [Plan(self.config, self._is_module, changes) if changes else self.plan for changes in listed]
 
     def choose_plan(self, wildcards: Wildcards) -> Plan:
         """Return the plan of a job's task."""
