@@ -45,7 +45,7 @@ reproduce: $(COMMAND) ## set up, run the study, first a one-seed preview; write 
 	$(ARCHIVE)
 
 quick: CONFIG := config/quick.yaml
-quick: $(COMMAND) ## the same with config/quick.yaml: every step, within minutes
+quick: $(COMMAND) ## the same with config/quick.yaml: every step, on one seed
 	@$(QUORUM) quick --cores $(CORES)
 	@echo "To type quorum without its path: source $(VENV)/bin/activate"
 	$(ARCHIVE)

@@ -1,5 +1,5 @@
-# A small study that runs in minutes: one seed, few contributors and a small corpus. It shows the effect, but its
-# estimates are rough. `quorum quick` uses this file.
+# A first run: the campaign on one seed, and the papers' studies with few contributors and a small corpus. It shows the
+# effect, but its estimates are rough. `quorum quick` uses this file.
 
 seeds: [1]
 
